@@ -101,7 +101,7 @@ attribute-sets:
     doc: An attribute of a machine.
     attributes:
       - { name: name, type: string, max-len: ctl-name-max, required: true, doc: Name. }
-      - { name: value, type: string, max-len: ctl-text-max, required: true, doc: "Value, empty when it has none." }
+      - { name: value, type: string, max-len: 4000, required: true, doc: "Value, empty when it has none." }
 
 messages:
   - name: ctl-done

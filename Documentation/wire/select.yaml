@@ -28,10 +28,18 @@ definitions:
   - name: select-order-max
     type: const
     value: 48
-    doc: Bytes that a machine is ordered by.
+    doc: Bytes of a sort key that release 0.4.0 accepts.
   - name: select-show-max
     type: const
     value: 96
+    doc: Bytes of values to show that release 0.4.0 accepts.
+  - name: select-long-order-max
+    type: const
+    value: 232
+    doc: Bytes of a sort key.
+  - name: select-long-show-max
+    type: const
+    value: 4096
     doc: Bytes of values to show.
   - name: select-tally-max
     type: const
@@ -91,6 +99,14 @@ attribute-sets:
         type: binary
         max-len: select-show-max
         doc: "Values to show, each with a zero behind it."
+      - name: long-key
+        type: binary
+        max-len: select-long-order-max
+        doc: Replaces key if that is full. A key of the maximum length counts as truncated.
+      - name: long-show
+        type: binary
+        max-len: select-long-show-max
+        doc: Replaces show if that is full. Values of the maximum length count as truncated.
   - name: select-axis
     doc: An axis of the space that keys are of.
     attributes:

@@ -100,7 +100,7 @@ static void put_key(const struct dir_task *t, const struct wire_dir_record *m, u
 	const struct query *q = &t->query;
 
 	if (q->orders_n || q->prefers_n || (q->limit && t->ranked)) {
-		e->key_len = (uint8_t)rank_key(q, &t->d->set, siphash(seed, "", 0), e->key);
+		rank_place(q, &t->d->set, siphash(seed, "", 0), e);
 		if (t->keyed)
 			ordered_break_tie(t, m, e);
 		return;
@@ -382,11 +382,17 @@ void answer_give(struct dir_task *t)
 	struct found_list l = { .n = 0 };
 	struct directory_op *op = t->op;
 	bool find = t->query.mode == QUERY_FIND;
+	struct rank r;
 	uint32_t n;
 
 	warn(t);
 	n = choose(t, &l, true);
 	l.count += t->uncollected;
+	rank_of_query(&t->query, &r);
+	/* A query that stopped early has not counted all matches. */
+	op->status = rank_check(&r, t->d->ranked, n, l.count + t->stopped);
+	if (op->status)
+		return;
 	op->matched = l.count;
 	op->at_least = t->stopped;
 	op->count = find ? n : l.count;

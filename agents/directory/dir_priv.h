@@ -539,6 +539,7 @@ bool record_matches(const struct query *q, const struct wire_dir_record *m, stru
  * @known: they were read, at @read_ns
  * @changed: and have changed since
  * @read_ns: when
+ * @tried_ns: when the last read ended, whatever its result
  * @version: of the item that they were read from
  * @understood: no line of it was left out
  * @deleted: cutoffs of the names that were deleted
@@ -554,6 +555,7 @@ struct dir_names {
 	bool known;
 	bool changed;
 	uint64_t read_ns;
+	uint64_t tried_ns;
 	struct dht_version version;
 	bool understood;
 	struct dir_deleted deleted;

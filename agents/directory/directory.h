@@ -347,6 +347,19 @@ void directory_changed(struct directory *d);
 void directory_on_change(struct directory *d, void (*fn)(void *ctx, struct bytes space), void *ctx);
 
 /**
+ * directory_may_read() - check the readers of a namespace, without an operation
+ * @d: directory
+ * @space: namespace
+ * @user: as in struct directory_op
+ * @since_ns: when the caller first checked
+ *
+ * Return: 0; -EACCES; -EAGAIN while the namespaces are being read: call again;
+ * -EHOSTUNREACH if this node has never been able to read them.
+ */
+int directory_may_read(struct directory *d, struct bytes space, struct bytes user,
+		       uint64_t since_ns);
+
+/**
  * directory_own_attributes() - add the attributes of this node's records to a set
  * @d: directory
  * @space: a namespace on kad

@@ -115,6 +115,7 @@ static void read_done(struct dht_op *op)
 	uint32_t line;
 
 	n->reading = false;
+	n->tried_ns = env_now(d->env);
 	if (!op->status || op->status == -ENOENT) {
 		n->known = true;
 		n->changed = false;
@@ -132,19 +133,19 @@ static void read_done(struct dht_op *op)
 	tell_all(d, n->known ? 0 : op->status);
 }
 
-void names_want(struct directory *d, struct dir_task *t)
+static bool is_fresh(const struct directory *d, struct bytes space)
+{
+	const struct dir_names *n = &d->names;
+	uint64_t fresh_ns = dir_spaces_find(&n->all, space) ? FRESH_NS : UNKNOWN_NS;
+
+	return !d->cfg.dht || (n->known && !n->changed && env_now(d->env) - n->read_ns < fresh_ns);
+}
+
+static void read_start(struct directory *d)
 {
 	struct dir_names *n = &d->names;
-	uint64_t fresh_ns = dir_spaces_find(&n->all, t->op->space) ? FRESH_NS : UNKNOWN_NS;
 	int err;
 
-	if (!d->cfg.dht || (n->known && !n->changed && env_now(d->env) - n->read_ns < fresh_ns)) {
-		t->waits = awaits_cutoffs(n, t);
-		if (!t->waits)
-			task_ready(t, 0);
-		return;
-	}
-	t->waits = true;
 	if (n->reading)
 		return;
 	n->read = (struct dht_op){ .done = read_done,
@@ -157,6 +158,40 @@ void names_want(struct directory *d, struct dir_task *t)
 	n->reading = !err;
 	if (err)
 		tell_all(d, n->known ? 0 : err);
+}
+
+void names_want(struct directory *d, struct dir_task *t)
+{
+	if (!is_fresh(d, t->op->space)) {
+		t->waits = true;
+		read_start(d);
+		return;
+	}
+	t->waits = awaits_cutoffs(&d->names, t);
+	if (!t->waits)
+		task_ready(t, 0);
+}
+
+int directory_may_read(struct directory *d, struct bytes space, struct bytes user,
+		       uint64_t since_ns)
+{
+	const struct dir_names *n = &d->names;
+	const struct dir_space *s;
+
+	if (!user.len)
+		return 0;
+	if (!is_fresh(d, space) && n->tried_ns <= since_ns) {
+		read_start(d);
+		if (n->reading)
+			return -EAGAIN;
+	}
+	if (d->cfg.dht && !n->known)
+		return -EHOSTUNREACH;
+	s = dir_spaces_find(&n->all, space);
+	if (s && dir_space_allows(s, user, false))
+		return 0;
+	d->count.denied++;
+	return -EACCES;
 }
 
 void directory_expire(struct directory *d)

@@ -219,7 +219,8 @@ void task_ready(struct dir_task *t, int status)
 	enum directory_kind kind = t->op->kind;
 	int err;
 
-	if (!s) {
+	/* With a status, "nodes" has its default readers and writers, which may not be in force. */
+	if (!s || (status && t->op->user.len)) {
 		task_end(t, status ? status : -ENODEV);
 		return;
 	}

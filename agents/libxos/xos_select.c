@@ -24,7 +24,7 @@ struct select_op {
 
 static int machine_seen(struct select_op *s, struct bytes msg)
 {
-	uint8_t texts[(XOS_SHOWN_MAX + 1) * (CLIENT_TEXT_MAX + 1)];
+	uint8_t texts[WIRE_CTL_SELECT_ITEM_SIZE_MAX];
 	struct buf mem = buf_of(texts, sizeof(texts));
 	struct xos_machine m = { .shown_n = 0 };
 	struct wire_ctl_select_item item;

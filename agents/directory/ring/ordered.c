@@ -12,6 +12,8 @@
 
 /* Bytes of a number in a key, with its type. */
 #define NUMBER_LEN 11
+/* Bytes of a sort key that bound a range; the index has only the first 64 bytes of a string. */
+#define SHARED_MAX 64
 
 _Static_assert(ATTR_INT == DIR_RANGE_NUMBER + 1 && ATTR_STRING == DIR_RANGE_TEXT + 1,
 	       "sort keys and index keys begin with the same byte");
@@ -124,7 +126,7 @@ static void stage_begin(struct dir_task *t)
 static size_t shared_len(const struct dir_task *t, struct bytes key)
 {
 	uint8_t zero = mask_of(t), type = key.data[0] ^ zero;
-	size_t len = min_u64(key.len, FOUND_KEY_MAX);
+	size_t len = min_u64(key.len, SHARED_MAX);
 
 	if (t->keyed)
 		return len;
@@ -195,7 +197,7 @@ static void skip_undotted(struct dir_task *t, struct bytes key)
 	while (at < key.len && key.data[at] >= '0' && key.data[at] <= '9')
 		at++;
 	/* The index has only the start of a long string. */
-	if (at >= key.len || at - start > FOUND_KEY_MAX)
+	if (at >= key.len || at - start >= SHARED_MAX)
 		return;
 	/* Further records can have the value v12, which is a version. */
 	if (!key.data[at] && compare_has_v(bytes_of(key.data + start, at - start)))

@@ -6,6 +6,7 @@
 
 #include <common/base/be.h>
 #include <overlay/ring/call.h>
+#include <select/routing/rank.h>
 
 /* Claims do not depend on the key store: after this time they continue without the log. */
 #define STAMP_NS    (500 * ENV_MS)
@@ -238,6 +239,10 @@ void claim_query_ran(struct claim_query *c)
 {
 	char job[CLAIM_QUOTED_MAX], text[CLAIM_QUOTED_MAX + 16];
 
+	if (rank_error(c->op->status)) {
+		c->done(c->op);
+		return;
+	}
 	if (c->op->matched || !c->any_owner) {
 		conclude(c);
 		return;

@@ -7,6 +7,7 @@
 
 #include <common/wire/generated/sctl.h>
 #include <common/wire/generated/select.h>
+#include <select/routing/rank.h>
 
 #include "claim_query.h"
 
@@ -122,6 +123,10 @@ static void page_done(struct select_op *op)
 {
 	struct list_request *r = op->ctx;
 
+	if (op->status) {
+		request_end(&r->req, op->status, rank_error(op->status));
+		return;
+	}
 	r->partial = r->partial || op->outcome == SELECT_PARTIAL;
 	if (*op->cursor) {
 		request_next_page(&r->req, QUEUE_SELECT, list_page);

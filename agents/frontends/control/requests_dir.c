@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <select/routing/rank.h>
 #include <directory/directory.h>
 #include <kv/acl/acl.h>
 #include <kv/api/txn.h>
@@ -67,7 +68,7 @@ const char *request_dir_text(int status)
 	case -EHOSTUNREACH:
 		return "a node that stores the record, or the key store, does not respond; try again, or see 'xosctl status'";
 	default:
-		return request_txn_text(status);
+		return status == -EDOM ? rank_error(status) : request_txn_text(status);
 	}
 }
 

@@ -228,6 +228,7 @@ void request_end_query(struct request *req, uint8_t faults, int status, const ch
  * @text: the query
  * @where_at: characters before the text of "where", if that came separately
  * @owner: the user of the job, if the request names one
+ * @reader: who must be a reader of "nodes", as in struct directory_op; NULL for the client
  * @one_machine: a release that names its machine
  * @refused: from FAULTS_REFUSED()
  */
@@ -235,6 +236,7 @@ struct select_args {
 	struct bytes text;
 	uint32_t where_at;
 	struct bytes owner;
+	const struct bytes *reader;
 	bool one_machine;
 	uint8_t refused;
 };

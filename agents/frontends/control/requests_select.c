@@ -8,8 +8,10 @@
 #include <string.h>
 
 #include <select/attributes/attr_devices.h>
+#include <select/routing/rank.h>
 
 #include "claim_query.h"
+#include "nodes_check.h"
 
 #include <common/base/assert.h>
 #include <common/env/file_work.h>
@@ -23,6 +25,9 @@ struct select_request {
 	uint32_t where_at;
 	size_t len;
 	char text[QUERY_TEXT_MAX];
+	struct nodes_check check;
+	char owner[USER_NAME_MAX + 1];
+	bool one_machine;
 	uint8_t refused;
 	bool claims;
 	struct claim_query claim[];
@@ -38,8 +43,9 @@ static void cancel_select(struct request *req)
 {
 	struct select_request *r = (struct select_request *)req;
 
+	nodes_check_stop(&r->check);
 	select_cancel(req->all->select, &r->op);
-	if (r->claims)
+	if (r->claims && r->claim->all)
 		claim_query_stop(r->claim);
 }
 
@@ -163,6 +169,10 @@ static void select_done(struct select_op *op)
 	const char *error = r->claims ? r->claim->error :
 					"fewer machines match, or are free, than are needed";
 
+	if (rank_error(op->status)) {
+		request_end(&r->req, op->status, rank_error(op->status));
+		return;
+	}
 	/* The query has not run. */
 	if (op->status == -EPERM || op->status == -ENOBUFS) {
 		request_end(&r->req, op->status, error);
@@ -187,10 +197,32 @@ static void claim_ran(struct select_op *op)
 	claim_query_ran(((struct select_request *)op->ctx)->claim);
 }
 
+static void run(struct request *req)
+{
+	struct select_request *r = (struct select_request *)req;
+	struct bytes text = bytes_of(r->text, r->len);
+	struct query_error why;
+	struct query q;
+
+	if (r->claims) {
+		xassert(!query_parse(text, &q, &why));
+		r->claim->all = req->all;
+		r->claim->op = &r->op;
+		r->claim->text = text;
+		r->claim->done = select_done;
+		r->claim->one_machine = r->one_machine;
+		claim_query_start(r->claim, &q, control_client_user(req->client),
+				  bytes_str(r->owner));
+	} else if (select_start(req->all->select, &r->op, text, &why)) {
+		request_end(req, -ENOBUFS, "the node has too many queries in flight; try again");
+	}
+}
+
 void request_select(struct requests *all, struct control_client *client, uint32_t seq,
 		    const struct select_args *args)
 {
 	char line[QUERY_ERROR_MAX + 24], moved[QUERY_ERROR_MAX + 32];
+	const struct xos_user *user = control_client_user(client);
 	struct select_request *r;
 	struct query_error why;
 	struct query q;
@@ -214,17 +246,15 @@ void request_select(struct requests *all, struct control_client *client, uint32_
 		query_error_format(&why, line, sizeof(line));
 		request_where_columns(line, r->where_at, moved, sizeof(moved));
 		request_end(&r->req, -EINVAL, moved);
-	} else if (claims) {
-		r->claim->all = all;
-		r->claim->op = &r->op;
-		r->claim->text = bytes_of(r->text, r->len);
-		r->claim->done = select_done;
-		r->claim->one_machine = args->one_machine;
-		claim_query_start(r->claim, &q, control_client_user(client), args->owner);
-	} else if (select_start(all->select, &r->op, args->text, &why)) {
-		request_end(&r->req, -ENOBUFS,
-			    "the node has too many queries in flight; try again");
+		return;
 	}
+	xassert(args->owner.len < sizeof(r->owner));
+	if (args->owner.len)
+		memcpy(r->owner, args->owner.data, args->owner.len);
+	r->one_machine = args->one_machine;
+	nodes_check_start(&r->check, &r->req, bytes_of(r->text, r->len),
+			  args->reader ? *args->reader : bytes_str(user->admin ? "" : user->name),
+			  run);
 }
 
 void handle_select(struct requests *all, struct control_client *client,

@@ -16,7 +16,9 @@
 
 #include <common/base/assert.h>
 #include <directory/directory.h>
+#include <select/routing/rank.h>
 
+#include "nodes_check.h"
 #include "where_join.h"
 
 struct where_request {
@@ -24,6 +26,7 @@ struct where_request {
 	struct select_op select;
 	struct directory_op op;
 	struct where_join join;
+	struct nodes_check check;
 	struct bytes query;
 	bool looking;
 	uint8_t faults;
@@ -39,24 +42,31 @@ struct where_request {
 	uint8_t msg[];
 };
 
+static void free_candidates(struct where_request *w)
+{
+	while (w->n)
+		free(w->v[--w->n].show);
+	free(w->v);
+	w->v = NULL;
+}
+
 static void cancel_where(struct request *req)
 {
 	struct where_request *w = (struct where_request *)req;
 
+	nodes_check_stop(&w->check);
 	if (w->join.state)
 		where_join_stop(&w->join);
 	else if (w->looking)
 		directory_cancel(req->all->directory, &w->op);
 	else
 		select_cancel(req->all->select, &w->select);
-	free(w->v);
-	w->v = NULL;
+	free_candidates(w);
 }
 
 static void where_end(struct where_request *w, int status, const char *text)
 {
-	free(w->v);
-	w->v = NULL;
+	free_candidates(w);
 	request_end_query(&w->req, w->faults & w->refused, status, text);
 }
 
@@ -84,9 +94,11 @@ static void machine_found(struct select_op *op, const struct found *f)
 	c = &w->v[w->n++];
 	*c = (struct candidate){ .peer = f->peer };
 	memcpy(c->name, f->name, sizeof(c->name));
-	if (f->extra) {
+	if (f->extra && f->extra->show_len) {
 		c->show_len = f->extra->show_len;
-		memcpy(c->show, f->extra->show, sizeof(c->show));
+		c->show = malloc(c->show_len);
+		xassert(c->show);
+		memcpy(c->show, f->extra->show, c->show_len);
 	}
 }
 
@@ -103,7 +115,7 @@ static void say_machine(struct directory_op *op, struct candidate *c, const stru
 	struct wire_ctl_shown shown[QUERY_SHOW_MAX];
 	char text[QUERY_SHOW_MAX][DIR_VALUE_MAX + 1];
 	struct where_request *w = op->ctx;
-	const char *value = c->show, *end = c->show + c->show_len;
+	const char *value = c->show ?: "", *end = value + c->show_len;
 	uint32_t n = 0;
 
 	if (c->given)
@@ -122,7 +134,9 @@ static void say_machine(struct directory_op *op, struct candidate *c, const stru
 
 		attr_set_at(more, i, &a);
 		shown[n].name = a.name;
-		shown[n].value = bytes_of(text[n], attr_format(&a, text[n], sizeof(text[n])));
+		shown[n].value =
+			a.text.len ? a.text :
+				     bytes_of(text[n], attr_format(&a, text[n], sizeof(text[n])));
 	}
 	REQUEST_SAY(&w->req, ctl_select_item, .id = c->peer.id, .addr = c->peer.addr,
 		    .machine = bytes_str(c->name), .shown = { .v = shown, .n = n });
@@ -175,8 +189,10 @@ static void run_joined(struct where_request *w)
 {
 	budget_move(&w->req.all->admitted, &w->req.claim);
 	request_select(w->req.all, w->req.client, w->req.seq,
-		       &(struct select_args){
-			       .text = w->joined, .where_at = w->where_at, .refused = w->refused });
+		       &(struct select_args){ .text = w->joined,
+					      .where_at = w->where_at,
+					      .reader = &w->op.user,
+					      .refused = w->refused });
 	budget_return(&w->req.all->admitted);
 	request_free(&w->req);
 }
@@ -240,7 +256,9 @@ static void machines_done(struct select_op *op)
 	struct where_request *w = op->ctx;
 
 	if (op->status) {
-		where_end(w, op->status, "fewer machines match, or are free, than are needed");
+		where_end(w, op->status,
+			  rank_error(op->status) ?:
+				  "fewer machines match, or are free, than are needed");
 		return;
 	}
 	if (w->n)
@@ -255,13 +273,35 @@ static void machines_done(struct select_op *op)
 	where_join_start(&w->join);
 }
 
-void handle_dir_select(struct requests *all, struct control_client *client, struct bytes msg)
+/* The first step. */
+static void query_machines(struct request *req)
 {
+	struct where_request *w = (struct where_request *)req;
 	char text[QUERY_ERROR_MAX + 24];
-	struct wire_dctl_select m;
-	struct where_request *w;
 	struct query_error why;
 	int err;
+
+	w->select = (struct select_op){ .found = machine_found, .done = machines_done, .ctx = w };
+	err = select_start(req->all->select, &w->select, w->query, &why);
+	if (err == -EINVAL) {
+		query_error_format(&why, text, sizeof(text));
+		where_end(w, err, text);
+	} else if (err) {
+		where_end(w, err, NULL);
+	} else if (w->select.mode != QUERY_FIND || w->select.claims) {
+		select_cancel(req->all->select, &w->select);
+		where_end(
+			w, -EINVAL,
+			w->select.claims ?
+				"'claim' does not go together with 'from'; provide the records in the namespace nodes, or claim the result with 'machine in (...)'" :
+				"'count' and 'explain' must follow 'where'");
+	}
+}
+
+void handle_dir_select(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_dctl_select m;
+	struct where_request *w;
 
 	if (wire_dctl_select_decode(msg, &m)) {
 		control_undecoded(client, msg);
@@ -287,19 +327,5 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 		run_joined(w);
 		return;
 	}
-	w->select = (struct select_op){ .found = machine_found, .done = machines_done, .ctx = w };
-	err = select_start(all->select, &w->select, m.query, &why);
-	if (err == -EINVAL) {
-		query_error_format(&why, text, sizeof(text));
-		where_end(w, err, text);
-	} else if (err) {
-		where_end(w, err, NULL);
-	} else if (w->select.mode != QUERY_FIND || w->select.claims) {
-		select_cancel(all->select, &w->select);
-		where_end(
-			w, -EINVAL,
-			w->select.claims ?
-				"'claim' does not go together with 'from'; provide the records in the namespace nodes, or claim the result with 'machine in (...)'" :
-				"'count' and 'explain' must follow 'where'");
-	}
+	nodes_check_start(&w->check, &w->req, m.query, w->op.user, query_machines);
 }

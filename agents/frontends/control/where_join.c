@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/assert.h>
 #include <common/base/size.h>
 #include <select/lang/eval.h>
 #include <select/routing/rank.h>
@@ -13,13 +14,14 @@
 struct value {
 	struct value *next;
 	struct bytes name;
-	char text[FOUND_SHOW_MAX];
+	char text[];
 };
 
 /* Of a candidate: its static attributes, and how its best matching record ranks and is shown. */
 struct machine {
 	struct value *values;
 	bool matches;
+	char *shown;
 	struct found_extra extra;
 };
 
@@ -32,6 +34,7 @@ struct machine {
  * @at: the one that is being fetched
  * @any: a candidate has one of them
  * @partial: a machine or a record may be missing
+ * @error: a record could not be evaluated or ranked; @w->error explains it
  * @scanning: @scan is running, else @select
  * @select: fetches an attribute
  * @scan: reads a page of records
@@ -48,6 +51,7 @@ struct join {
 	uint32_t at;
 	bool any;
 	bool partial;
+	int error;
 	bool scanning;
 	struct select_op select;
 	struct directory_op scan;
@@ -81,9 +85,17 @@ static void join_free(struct where_join *w)
 			next = v->next;
 			free(v);
 		}
+		free(m->shown);
 	}
 	free(w->state);
 	w->state = NULL;
+}
+
+static int fail(struct join *j, int status, const char *text)
+{
+	snprintf(j->w->error, sizeof(j->w->error), "where: %s", text);
+	j->error = status;
+	return status;
 }
 
 static void join_end(struct join *j, int status)
@@ -162,7 +174,11 @@ static int choose(struct join *j)
 									       DIRECTORY_COMPLETE;
 		if (j->partial)
 			op->outcome = DIRECTORY_PARTIAL;
-		err = op->count < j->q.min ? -ENOENT : 0;
+		err = j->q.mode == QUERY_FIND ? rank_check(&r, ranked, op->count, l.count) : 0;
+		if (err)
+			fail(j, err, rank_error(err));
+		else if (op->count < j->q.min)
+			err = -ENOENT;
 	}
 	for (uint32_t i = 0; !err && j->q.mode == QUERY_FIND && i < op->count; i++)
 		give(j, ranked[i]);
@@ -187,10 +203,12 @@ static void merge(struct join *j, const struct machine *m, const struct director
 		a = (struct attr){ .name = v->name,
 				   .type = ATTR_VERSION,
 				   .text = bytes_str(v->text) };
-		if ((attr_set_get(select_attributes(j->w->all->select), v->name, &own) &&
-		     own.type == ATTR_VERSION) ||
-		    !attr_parse(v->name, bytes_str(v->text), &a))
-			attr_set_put(&j->set, &a);
+		if (((attr_set_get(select_attributes(j->w->all->select), v->name, &own) &&
+		      own.type == ATTR_VERSION) ||
+		     !attr_parse(v->name, bytes_str(v->text), &a)) &&
+		    attr_set_put(&j->set, &a))
+			fail(j, -E2BIG,
+			     "the attributes of a machine are too long to be combined with records; test them before 'from'");
 	}
 }
 
@@ -200,6 +218,7 @@ static void record_found(struct directory_op *op, const struct directory_item *i
 	struct machine *m = machine_of(j, &item->provider);
 	struct found_extra e = { .home = NULL };
 	const struct query *q = &j->q;
+	char shown[FOUND_SHOW_MAX];
 
 	if (!m)
 		return;
@@ -208,11 +227,17 @@ static void record_found(struct directory_op *op, const struct directory_item *i
 	if (query_eval(q, &j->set) != TRI_TRUE || !rank_group(q, &j->set, &q->spread, &e.spread) ||
 	    !rank_group(q, &j->set, &q->same, &e.same))
 		return;
-	e.key_len = (uint8_t)rank_key(q, &j->set, env_random(env_uv_env(j->w->all->env)), e.key);
+	rank_place(q, &j->set, env_random(env_uv_env(j->w->all->env)), &e);
+	if (m->matches && q->show_n && rank_undecided(&e, &m->extra))
+		fail(j, -EDOM, rank_error(-EDOM));
 	if (m->matches &&
 	    bytes_cmp(bytes_of(m->extra.key, m->extra.key_len), bytes_of(e.key, e.key_len)) <= 0)
 		return;
-	rank_show(q, &j->set, &e);
+	rank_show(q, &j->set, &e, shown);
+	free(m->shown);
+	m->shown = malloc(e.show_len + 1U);
+	xassert(m->shown);
+	e.show = memcpy(m->shown, shown, e.show_len);
 	m->matches = true;
 	m->extra = e;
 }
@@ -227,8 +252,8 @@ static void page_read(struct directory_op *op)
 				   .known = &j->set };
 
 	j->partial = j->partial || op->outcome == DIRECTORY_PARTIAL;
-	if (op->status) {
-		join_end(j, op->status);
+	if (j->error || op->status) {
+		join_end(j, j->error ?: op->status);
 	} else if (*op->cursor) {
 		memcpy(j->cursor, op->cursor, sizeof(j->cursor));
 		read_page(j);
@@ -263,17 +288,12 @@ static void value_found(struct select_op *op, const struct found *f)
 {
 	struct join *j = op->ctx;
 	struct machine *m = f->extra ? machine_of(j, &f->peer.id) : NULL;
-	struct value *v = m ? calloc(1, sizeof(*v)) : NULL;
+	struct value *v = m ? calloc(1, struct_size(v, text, f->extra->show_len + 1U)) : NULL;
 	struct bytes name = j->names[j->at];
 
 	j->partial = j->partial || (m && !v);
 	if (!v)
 		return;
-	if (f->extra->show_len == FOUND_SHOW_MAX)
-		snprintf(
-			j->w->error, sizeof(j->w->error),
-			"where: the attribute '%.*s' of %s is too long to be combined with records; test it before 'from'",
-			(int)name.len, (const char *)name.data, f->name);
 	memcpy(v->text, f->extra->show, f->extra->show_len - (f->extra->show_len != 0));
 	v->name = name;
 	v->next = m->values;
@@ -289,8 +309,11 @@ static void values_done(struct select_op *op)
 
 	j->partial = j->partial || op->outcome == SELECT_PARTIAL;
 	j->at++;
-	if (*j->w->error)
-		join_end(j, -EINVAL);
+	if (rank_error(op->status))
+		join_end(
+			j,
+			fail(j, op->status,
+			     "an attribute of a machine is too long for a node of release 0.4.0 to combine it with records; test it before 'from'"));
 	else
 		fetch_next(j);
 }

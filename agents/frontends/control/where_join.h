@@ -14,14 +14,14 @@
  * @peer: identity and address
  * @name: of the machine
  * @show_len: bytes of @show
- * @show: the values after "show" of the first step
+ * @show: the values after "show" of the first step; allocated
  * @given: it is in the result
  */
 struct candidate {
 	struct env_peer peer;
 	char name[FORWARD_NAME_MAX];
-	uint8_t show_len;
-	char show[FOUND_SHOW_MAX];
+	uint16_t show_len;
+	char *show;
 	bool given;
 };
 

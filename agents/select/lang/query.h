@@ -69,7 +69,7 @@
 /* Attributes after "take". */
 #define QUERY_TAKES_MAX	      4
 /* Bytes of what machines are ordered by, and of a cursor: of these, an identity, a checksum. */
-#define QUERY_KEY_MAX	      48
+#define QUERY_KEY_MAX	      232
 #define QUERY_CURSOR_MAX      (QUERY_KEY_MAX + 16 + 4)
 
 /**

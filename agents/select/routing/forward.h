@@ -31,8 +31,8 @@
 /* Machines in one piece of a list. */
 #define FOUND_PIECE	  8
 /* Of a machine: bytes that it is ordered by, and text to show. */
-#define FOUND_KEY_MAX	  48
-#define FOUND_SHOW_MAX	  96
+#define FOUND_KEY_MAX	  QUERY_KEY_MAX
+#define FOUND_SHOW_MAX	  4096
 /* Conditions whose effect is counted; the last one counts for those behind it too. */
 #define TALLY_MAX	  32
 
@@ -57,17 +57,21 @@ struct forward_plan {
  * @spread: hash of what is spread
  * @key_len: bytes of @key
  * @show_len: bytes of @show
+ * @key_cut: @key is only the start of the sort key
+ * @show_cut: @show is truncated, and must not reach a client
+ * @show: values to show, each with a NUL behind it; stored by the owner of this struct
  * @key: what it is ordered by
- * @show: values to show, each with a NUL behind it
  */
 struct found_extra {
 	struct pool *home;
 	uint64_t same;
 	uint64_t spread;
 	uint8_t key_len;
-	uint8_t show_len;
+	uint16_t show_len;
+	bool key_cut;
+	bool show_cut;
+	const char *show;
 	uint8_t key[FOUND_KEY_MAX];
-	char show[FOUND_SHOW_MAX];
 };
 
 /**

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <select/routing/rank.h>
 
+#include <errno.h>
+
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/buf.h>
@@ -177,17 +179,27 @@ bool rank_group(const struct query *q, const struct attr_set *set, const struct 
 	return true;
 }
 
-void rank_show(const struct query *q, const struct attr_set *set, struct found_extra *e)
+void rank_place(const struct query *q, const struct attr_set *set, uint64_t chance,
+		struct found_extra *e)
+{
+	e->key_len = (uint8_t)rank_key(q, set, chance, e->key);
+	e->key_cut = e->key_len == QUERY_KEY_MAX;
+}
+
+void rank_show(const struct query *q, const struct attr_set *set, struct found_extra *e,
+	       char out[FOUND_SHOW_MAX])
 {
 	struct attr a;
 
 	for (uint32_t i = 0; i < q->show_n; i++) {
-		size_t room = sizeof(e->show) - e->show_len - (q->show_n - 1 - i);
+		size_t room = FOUND_SHOW_MAX - e->show_len - (q->show_n - 1 - i);
 
 		if (attr_set_get(set, query_word(q, &q->show[i]), &a))
-			e->show_len += attr_format(&a, e->show + e->show_len, room);
-		e->show[e->show_len++] = 0;
+			e->show_len += attr_format(&a, out + e->show_len, room);
+		out[e->show_len++] = 0;
 	}
+	e->show = out;
+	e->show_cut = e->show_len == FOUND_SHOW_MAX;
 }
 
 /* --- order ---------------------------------------------------------------------------- */
@@ -200,6 +212,40 @@ int rank_cmp(const struct found *a, const struct found *b)
 	int c = bytes_cmp(bytes_of(x->key, x->key_len), bytes_of(y->key, y->key_len));
 
 	return c ? c : xos_id_cmp(&a->peer.id, &b->peer.id);
+}
+
+bool rank_undecided(const struct found_extra *a, const struct found_extra *b)
+{
+	return a->key_cut && b->key_len >= a->key_len && !memcmp(a->key, b->key, a->key_len);
+}
+
+int rank_check(const struct rank *r, struct found *const *v, uint32_t n, uint32_t matched)
+{
+	for (uint32_t i = 0; i < n; i++) {
+		const struct found_extra *e = v[i]->extra;
+		/* Without groups, the matches that were left out sort after the last entry. */
+		bool beside_omitted = n < matched && (i + 1 == n || r->spread_max || r->same);
+
+		if (!e)
+			continue;
+		if (e->show_cut)
+			return -E2BIG;
+		if ((e->key_cut && beside_omitted) ||
+		    (i + 1 < n && v[i + 1]->extra && rank_undecided(e, v[i + 1]->extra)))
+			return -EDOM;
+	}
+	return 0;
+}
+
+const char *rank_error(int status)
+{
+	static_assert(QUERY_KEY_MAX == 232 && FOUND_SHOW_MAX == 4096, "the messages name them");
+
+	if (status == -EDOM)
+		return "the values of 'order by' are too long to decide the order: a sort key has 232 bytes, and 48 on a node of release 0.4.0; order by fewer or shorter values";
+	if (status == -E2BIG)
+		return "the values of 'show' are too long: together they must be under 4096 bytes per machine, and under 96 on a node of release 0.4.0; show fewer attributes";
+	return NULL;
 }
 
 static int cmp_u64(uint64_t a, uint64_t b)

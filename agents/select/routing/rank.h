@@ -66,8 +66,31 @@ uint32_t rank_key(const struct query *q, const struct attr_set *set, uint64_t ch
 bool rank_group(const struct query *q, const struct attr_set *set, const struct query_word *w,
 		uint64_t *out);
 
-/* Append the values after "show" to @e->show, each with a NUL, cut to fit. */
-void rank_show(const struct query *q, const struct attr_set *set, struct found_extra *e);
+/* Set the key of @e with rank_key(). A key that fills its buffer counts as truncated. */
+void rank_place(const struct query *q, const struct attr_set *set, uint64_t chance,
+		struct found_extra *e);
+
+/* Point @e->show to the values after "show", which are written to @out, each with a NUL. */
+void rank_show(const struct query *q, const struct attr_set *set, struct found_extra *e,
+	       char out[FOUND_SHOW_MAX]);
+
+/* Is the order of @a and @b unknown, because the key of @a is truncated before they differ? */
+bool rank_undecided(const struct found_extra *a, const struct found_extra *b);
+
+/**
+ * rank_check() - can a result be given to a client?
+ * @r: what was kept
+ * @v: the result, in order
+ * @n: entries in @v
+ * @matched: matches, including those that are not in @v
+ *
+ * Return: 0; -EDOM if a truncated key may have changed the result; -E2BIG if values to show
+ * are truncated.
+ */
+int rank_check(const struct rank *r, struct found *const *v, uint32_t n, uint32_t matched);
+
+/* The message for an error of rank_check(); NULL for any other status. */
+const char *rank_error(int status);
 
 /**
  * rank_cmp() - order of two machines: by key, then by identity

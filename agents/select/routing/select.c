@@ -47,6 +47,30 @@ static uint32_t extras_max(const struct select_config *cfg)
 	return cfg->found_max / 4;
 }
 
+/* Most queries show a few short values, so the pool for long ones is small. */
+#define EXTRA_SIZE	(sizeof(struct found_extra) + 256)
+#define LONG_EXTRA_SIZE (sizeof(struct found_extra) + FOUND_SHOW_MAX)
+
+static uint32_t long_extras_max(const struct select_config *cfg)
+{
+	return extras_max(cfg) / 4 + 1;
+}
+
+struct found_extra *select_extra_copy(struct select *s, const struct found_extra *e)
+{
+	struct pool *home = sizeof(*e) + e->show_len <= EXTRA_SIZE ? &s->extras : &s->long_extras;
+	struct found_extra *copy = forward_get(&s->forward, home);
+
+	if (!copy)
+		return NULL;
+	*copy = *e;
+	copy->home = home;
+	copy->show = (const char *)(copy + 1);
+	if (e->show_len)
+		memcpy(copy + 1, e->show, e->show_len);
+	return copy;
+}
+
 static uint32_t pieces_max(const struct select_config *cfg)
 {
 	return cfg->found_max / FOUND_PIECE + cfg->visits_max;
@@ -74,7 +98,8 @@ size_t select_arena_size(const struct select_config *in)
 	       sizeof(struct survey) + 16 + cfg.visits_max * (forward_visit_size() + 16) +
 	       (size_t)pieces_max(&cfg) * (sizeof(struct found_piece) + 16) +
 	       (cfg.visits_max + SELECT_QUERIES_MAX) * (sizeof(struct text_plan) + 16) +
-	       extras_max(&cfg) * (sizeof(struct found_extra) + 16) +
+	       extras_max(&cfg) * (EXTRA_SIZE + 16) +
+	       long_extras_max(&cfg) * (LONG_EXTRA_SIZE + 16) +
 	       cfg.visits_max * (sizeof(struct found_tally) + 16) +
 	       ranked_max(&cfg) * sizeof(struct found *) +
 	       SELECT_CLAIMS_MAX * (sizeof(struct claiming) + 16) +
@@ -209,7 +234,8 @@ struct select *select_init(struct arena *arena, struct env *env, const struct en
 	pool_init(&s->plans, arena, sizeof(struct text_plan),
 		  s->cfg.visits_max + SELECT_QUERIES_MAX);
 	pool_init(&s->queries, arena, sizeof(struct client_query), SELECT_QUERIES_MAX);
-	pool_init(&s->extras, arena, sizeof(struct found_extra), extras_max(&s->cfg));
+	pool_init(&s->extras, arena, EXTRA_SIZE, extras_max(&s->cfg));
+	pool_init(&s->long_extras, arena, LONG_EXTRA_SIZE, long_extras_max(&s->cfg));
 	pool_init(&s->tallies, arena, sizeof(struct found_tally), s->cfg.visits_max);
 	pool_init(&s->claims, arena, sizeof(struct claiming), SELECT_CLAIMS_MAX);
 	CDS_INIT_LIST_HEAD(&s->claiming);

@@ -82,7 +82,7 @@ struct select_claimant {
  * @ctx: of the caller
  * @claimant: of the caller
  * @status: result: 0; -ENOENT when fewer than "min" machines match, or could be claimed: then
- *	none is
+ *	none is; or an error of rank_check(), and nothing is claimed
  * @mode: result of select_start(): what is wanted
  * @claims: result of select_start(): what the query does with claims
  * @show_n: result of select_start(): attributes in @show

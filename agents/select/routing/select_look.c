@@ -139,6 +139,7 @@ static void put_held_first(struct found_extra *e)
 	e->key_len -= e->key_len == sizeof(e->key);
 	memmove(e->key + 1, e->key, e->key_len++);
 	e->key[0] = 0;
+	e->key_cut = e->key_len == sizeof(e->key);
 }
 
 static struct bytes owner_of(const struct forward_plan *plan)
@@ -152,7 +153,8 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 {
 	uint64_t chance = chance_of(plan, &s->atlas.self.id);
 	struct found self = { .peer = s->atlas.self };
-	struct found_extra e = { .home = &s->extras };
+	struct found_extra e = { .home = NULL };
+	char shown[FOUND_SHOW_MAX];
 	struct rank rank;
 	struct attr a;
 
@@ -164,19 +166,17 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 	if (q->claim)
 		chance |= UINT64_C(1) << 63;
 	if (rank.on)
-		e.key_len = (uint8_t)rank_key(q, set, chance, e.key);
+		rank_place(q, set, chance, &e);
 	if (q->claim == QUERY_CLAIM_TAKE && reserve_holds(s, q, owner_of(plan)))
 		put_held_first(&e);
 	self.extra = &e;
 	if (!behind(q, &self))
 		return true;
-	rank_show(q, set, &e);
+	rank_show(q, set, &e, shown);
 	if (attr_set_get(&s->attributes, bytes_str("machine"), &a) && a.type == ATTR_STRING &&
 	    a.text.len < FORWARD_NAME_MAX)
 		memcpy(self.name, a.text.data, a.text.len);
-	self.extra = rank.on || q->show_n ? forward_get(&s->forward, &s->extras) : NULL;
-	if (self.extra)
-		*self.extra = e;
+	self.extra = rank.on || q->show_n ? select_extra_copy(s, &e) : NULL;
 	if ((self.extra || !(rank.on || q->show_n)) && forward_add(&s->forward, out, &self))
 		return true;
 	found_extra_put(self.extra);

@@ -94,7 +94,8 @@ struct claiming {
  * @pieces: pool of the engine
  * @plans: pool of struct text_plan
  * @queries: pool of what is kept for a client's query
- * @extras: pool of struct found_extra
+ * @extras: pool of struct found_extra, each followed by its values to show
+ * @long_extras: the same, for values that do not fit there
  * @tallies: pool of struct found_tally
  * @claims: pool of struct claiming
  * @claiming: queries that claim, under way
@@ -128,6 +129,7 @@ struct select {
 	struct pool plans;
 	struct pool queries;
 	struct pool extras;
+	struct pool long_extras;
 	struct pool tallies;
 	struct pool claims;
 	struct cds_list_head claiming;
@@ -172,6 +174,7 @@ int select_plan_new(struct select *s, const struct map *m, struct bytes text, st
  * @ranks: it orders or spreads; a claim alone sets @rank.on too
  * @ordered: by "order by", so that a cursor can be given
  * @order_hash: for it
+ * @error: of rank_check()
  * @rank: what is kept
  * @conditions: where they are in its text
  * @conditions_n: how many
@@ -187,10 +190,14 @@ struct client_query {
 	bool ranks;
 	bool ordered;
 	uint32_t order_hash;
+	int error;
 	struct rank rank;
 	struct select_condition conditions[TALLY_MAX];
 	uint32_t conditions_n;
 };
+
+/* Copy @e and its values to show into a pool. Return: NULL if that is full. */
+struct found_extra *select_extra_copy(struct select *s, const struct found_extra *e);
 
 /* Machines that there is room for in @ranked. */
 uint32_t select_ranked_max(const struct select *s);

@@ -68,6 +68,13 @@ void select_query_cursor(const struct client_query *c, const struct found *last,
 		cursor_of(c, last);
 }
 
+/* Return: @n, or 0 if these machines are not a valid result. */
+static uint32_t checked(struct client_query *c, uint32_t n, uint32_t matched)
+{
+	c->error = rank_check(&c->rank, c->s->ranked, n, matched);
+	return c->error ? 0 : n;
+}
+
 /* The machines to show, in order. */
 static uint32_t choose(struct client_query *c, struct found_list *l)
 {
@@ -80,7 +87,7 @@ static uint32_t choose(struct client_query *c, struct found_list *l)
 		n = choose_any(c, l, &c->s->count.doubled);
 		c->op->matched = n;
 	}
-	return n;
+	return checked(c, n, c->op->matched);
 }
 
 static void show(struct client_query *c, uint32_t n)
@@ -102,7 +109,7 @@ static void show_early(void *ctx, const struct found_list *l)
 	uint64_t doubled = 0;
 
 	if (l->n <= SHOWN_EARLY_MAX)
-		show(c, choose_any(c, l, &doubled));
+		show(c, checked(c, choose_any(c, l, &doubled), 0));
 }
 
 static void explain(struct client_query *c, const struct found_tally *t)
@@ -140,7 +147,7 @@ void select_query_end(struct client_query *c)
 	struct select_op *op = c->op;
 
 	op->outcome = outcome_of(c);
-	op->status = op->count < c->min ? -ENOENT : 0;
+	op->status = c->error ?: op->count < c->min ? -ENOENT : 0;
 	op->state = NULL;
 	pool_put(&c->s->queries, c);
 	op->done(op);

@@ -6,7 +6,11 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/base/minmax.h>
 #include <select/space/pack.h>
+
+static_assert(WIRE_SELECT_LONG_ORDER_MAX == FOUND_KEY_MAX &&
+	      WIRE_SELECT_LONG_SHOW_MAX == FOUND_SHOW_MAX);
 
 static void key_put(uint8_t out[WIRE_SELECT_KEY_LEN], const struct trie_key *key)
 {
@@ -155,7 +159,13 @@ static void query_arrived(struct select *s, const struct env_peer *from, struct 
 /* Bytes of a machine in a message, from above. */
 static size_t found_size(const struct found *f)
 {
-	return 128 + (f->extra ? 40u + f->extra->key_len + f->extra->show_len : 0);
+	const struct found_extra *e = f->extra;
+
+	if (!e)
+		return 128;
+	return 168u + e->key_len + e->show_len +
+	       (e->key_len >= WIRE_SELECT_ORDER_MAX ? 8 + WIRE_SELECT_ORDER_MAX : 0) +
+	       (e->show_len >= WIRE_SELECT_SHOW_MAX ? 8 + WIRE_SELECT_SHOW_MAX : 0);
 }
 
 static void put_found(struct wire_select_found *out, const struct found *f)
@@ -168,14 +178,20 @@ static void put_found(struct wire_select_found *out, const struct found *f)
 					   .has_machine = true };
 	if (!e)
 		return;
-	out->key = bytes_of(e->key, e->key_len);
+	out->key = bytes_of(e->key, min_u64(e->key_len, WIRE_SELECT_ORDER_MAX));
 	out->has_key = true;
+	out->long_key = bytes_of(e->key, e->key_len);
+	out->has_long_key = e->key_len > WIRE_SELECT_ORDER_MAX ||
+			    (e->key_len == WIRE_SELECT_ORDER_MAX && !e->key_cut);
 	out->same = e->same;
 	out->has_same = e->same != 0;
 	out->spread = e->spread;
 	out->has_spread = e->spread != 0;
-	out->show = bytes_of(e->show, e->show_len);
+	out->show = bytes_of(e->show, min_u64(e->show_len, WIRE_SELECT_SHOW_MAX));
 	out->has_show = e->show_len != 0;
+	out->long_show = bytes_of(e->show, e->show_len);
+	out->has_long_show = e->show_len > WIRE_SELECT_SHOW_MAX ||
+			     (e->show_len == WIRE_SELECT_SHOW_MAX && !e->show_cut);
 }
 
 static void put_tally(struct wire_select_tally *out, struct wire_select_condition v[TALLY_MAX],
@@ -241,21 +257,26 @@ static bool get_found(struct select *s, const struct wire_select_found *f, struc
 	if (f->machine.len < sizeof(one.name))
 		memcpy(one.name, f->machine.data, f->machine.len);
 	if (f->has_key) {
-		struct found_extra *e = forward_get(&s->forward, &s->extras);
+		struct bytes key = f->has_long_key ? f->long_key : f->key;
+		struct bytes show = f->has_long_show ? f->long_show : f->show;
+		/* A node of 0.4.0 drops the long fields, also when it only forwards a machine. */
+		struct found_extra e = {
+			.same = f->same,
+			.spread = f->spread,
+			.key_len = (uint8_t)key.len,
+			.show_len = (uint16_t)show.len,
+			.key_cut = key.len ==
+				   (f->has_long_key ? FOUND_KEY_MAX : WIRE_SELECT_ORDER_MAX),
+			.show_cut = show.len ==
+				    (f->has_long_show ? FOUND_SHOW_MAX : WIRE_SELECT_SHOW_MAX),
+			.show = (const char *)show.data,
+		};
 
-		if (!e)
+		if (key.len)
+			memcpy(e.key, key.data, key.len);
+		one.extra = select_extra_copy(s, &e);
+		if (!one.extra)
 			return false;
-		e->home = &s->extras;
-		e->same = f->same;
-		e->spread = f->spread;
-		e->key_len = (uint8_t)f->key.len;
-		if (f->key.len)
-			memcpy(e->key, f->key.data, f->key.len);
-		if (f->has_show && f->show.len) {
-			e->show_len = (uint8_t)f->show.len;
-			memcpy(e->show, f->show.data, f->show.len);
-		}
-		one.extra = e;
 	}
 	if (forward_add(&s->forward, out, &one))
 		return true;

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 60
+plan 86
 
 grid_built
 
@@ -48,6 +48,60 @@ is "$(api select '{"query": "python >= 3.9"}' | jq -r '"\(.status) \(.error)"')"
 matches "$(ctl 0 -j select 'memroy > 1' 2>/dev/null | jq -r '.warnings[]')" "did you mean 'memory'" "JSON has the warnings"
 run_ok "'where' sees the number of cores" wait_until 60 where_cores
 matches "$(hosts true where 'laod1 > 0')" "where: column 1: no machine .* 'laod1'; did you mean 'load1'" "and reports a misspelt name"
+
+# Long sort keys and long values to show.
+image=registry.example.org/platform/payments/settlement-service-worker-image-build
+huge=$(printf 'x%.0s' {1..240})
+for i in 0 1; do
+	ctl $i attr set image "$image-$i"
+	ctl $i attr set huge "$huge$i"
+done
+is "$(hosts 'order by image'), $(hosts 'order by image desc')" "m0 m1, m1 m0" "long values are sorted by their end"
+cursor=$(ctl 0 -j select 'order by image desc limit 1' | jq -r .cursor)
+is "$(hosts "order by image desc limit 1 after $cursor")" m0 "and a cursor continues after them"
+run_fail_with 'too long to decide the order' "a sort key that does not fit fails the query" ctl 0 select 'order by huge limit 1'
+run_fail_with 'too long to decide the order' "and a claim" ctl 0 select 'order by huge limit 1 claim 1h as job'
+prints_nothing "which takes no machine" ctl 0 claim list
+is "$(hosts 'order by machine desc, huge')" "m1 m0" "unless the part that fits decides"
+is "$(api select '{"query": "has features show features, image"}' | grep -o -e feature300 -e "$image-1" | xargs)" \
+	"feature300 $image-1" "'show' returns whole values"
+ctl 1 attr set more "$(seq -f 'more%g' -s ' ' 300)"
+run_fail_with "'show' are too long" "or fails" ctl 0 select 'show features, more'
+
+ctl 0 dir namespace add long-ring backend ring index tenant,image ttl 1h
+ctl 0 dir namespace add long-kad index tenant,image ttl 1h
+for ns in long-ring long-kad; do
+	for hour in 09 17 12; do
+		wait_until 30 ctl 1 dir provide $ns h$hour tenant=6f1c2a9e-3b7d-4c58-9a10-5e2f8d4b7c31 \
+			created=2027-01-09T$hour:00:00Z image="$image-$hour" huge="$huge$hour"
+	done
+	wait_until 30 ctl 0 dir get $ns h12 >/dev/null
+	is "$(keys $ns 'order by tenant, created desc'), $(keys $ns 'order by tenant, created limit 1')" "h17 h12 h09, h09" "$ns: a second sort key counts after a UUID"
+	is "$(keys $ns 'order by image desc limit 2'), $(keys $ns 'order by image')" "h17 h12, h09 h12 h17" "$ns: so does the end of a long value"
+	run_fail_with 'too long to decide the order' "$ns: a sort key that does not fit fails the query" ctl 0 dir query $ns 'order by huge limit 1'
+done
+matches "$(ctl 0 select true from long-ring where 'features contains feature300 order by image desc show features, created')" \
+	'T17:00.*feature300' "'from' combines long values with records"
+
+# The readers of "nodes". Over HTTP the user is "default".
+ctl 0 config set http.plain-api yes >/dev/null
+ctl 0 acl add default write claim/
+ctl 1 dir provide nodes private ipmi-password=hunter2 >/dev/null
+secret='true where has ipmi-password show ipmi-password'
+reads() { api select "{\"query\": \"$secret\"}" | grep -q hunter2; }
+status() { api "$@" | jq -r '.status // "ok"'; }
+run_ok "by default every user may use 'where'" wait_until 30 reads
+ctl 0 dir namespace set nodes readers pay writers pay
+is "$(status select "{\"query\": \"$secret\"}")" 403 "but only the readers of nodes, once it has some"
+is "$(status select '{"query": "true where has ipmi-password limit 1 claim 1h as job"}')" 403 "also in a claim"
+is "$(status select/from '{"query": "true", "space": "nodes", "where": "has ipmi-password"}')" 403 "and with 'from nodes'"
+ctl 0 dir namespace set long-ring readers default
+is "$(status select/from "{\"query\": \"$secret\", \"space\": \"long-ring\", \"where\": \"true\"}")" 403 "and before another 'from'"
+is "$(status select '{"query": "true"}') $(status select/from '{"query": "true", "space": "long-ring", "where": "true"}')" "ok ok" "other queries need no permission"
+is "$(hosts 'true where has ipmi-password')" m1 "nor does an administrator"
+ctl 0 dir namespace set nodes readers default
+run_ok "a listed reader may use 'where'" reads
+is "$(status select/from '{"query": "true", "space": "nodes", "where": "has ipmi-password"}')" ok "and 'from nodes'"
 
 ctl 0 dir namespace add ring backend ring index cores,python,cost,ver ttl 1h
 ctl 0 dir namespace add kad backend kad index python,cost,ver ttl 1h replicas 2

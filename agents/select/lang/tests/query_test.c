@@ -469,7 +469,7 @@ static void test_cursor(void **state)
 		{ "order by a desc spread rack max 1", -EINVAL },
 		{ "has x", -EINVAL },
 	};
-	char text[512];
+	char text[2 * QUERY_CURSOR_MAX + 64];
 	struct query_error err;
 	uint32_t hash;
 

@@ -52,7 +52,7 @@ static inline void select_check(const struct select *s)
 	}
 	xassert(claims == s->claims.used);
 	xassert(s->visits.used || s->queries.used ||
-		!(s->plans.used + s->pieces.used + s->extras.used));
+		!(s->plans.used + s->pieces.used + s->extras.used + s->long_extras.used));
 	select_check_reserved(s);
 	for (uint32_t i = 0; i < ATLAS_MAPS; i++) {
 		if (s->atlas.map[i].space)

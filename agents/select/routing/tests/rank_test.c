@@ -213,7 +213,7 @@ static void test_long_keys(void **state)
 	parse("order by a");
 	/* As much of it as fits counts. */
 	assert_int_equal(key_of(text, a).len, QUERY_KEY_MAX);
-	text[100] = 'a';
+	text[QUERY_KEY_MAX] = 'a';
 	assert_int_equal(bytes_cmp(key_of(text, b), bytes_of(a, QUERY_KEY_MAX)), 0);
 	text[20] = 'a';
 	assert_true(bytes_cmp(key_of(text, b), bytes_of(a, QUERY_KEY_MAX)) < 0);
