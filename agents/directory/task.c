@@ -34,6 +34,7 @@ struct dir_task *task_new(struct directory *d, struct directory_op *op)
 	t->ring.pages = 0;
 	t->record_len = 0;
 	t->after.len = 0;
+	t->after.checked = false;
 	t->last.len = 0;
 	t->stopped = false;
 	t->crowded = false;
