@@ -181,8 +181,12 @@ int directory_may_read(struct directory *d, struct bytes space, struct bytes use
 	if (!user.len)
 		return 0;
 	if (!is_fresh(d, space) && n->tried_ns <= since_ns) {
+		/* While the store is silent, not every request waits for a read to fail. */
+		bool silent = n->known && n->tried_ns > n->read_ns &&
+			      env_now(d->env) - n->tried_ns < FRESH_NS;
+
 		read_start(d);
-		if (n->reading)
+		if (n->reading && !silent)
 			return -EAGAIN;
 	}
 	if (d->cfg.dht && !n->known)

@@ -5,6 +5,7 @@
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
 #include <common/base/siphash.h>
+#include <common/env/level.h>
 #include <select/lang/eval.h>
 #include <select/lang/scalar.h>
 #include <select/lang/usage.h>
@@ -111,7 +112,7 @@ static bool accepts(struct select *s, const struct query *q)
 }
 
 /* Is this machine behind the one where the last answer ended? */
-static bool behind(const struct query *q, const struct found *self)
+static bool behind(const struct env *env, const struct query *q, const struct found *self)
 {
 	struct found last = { .name = "" };
 	struct found_extra e = { .key_len = 0 };
@@ -122,6 +123,10 @@ static bool behind(const struct query *q, const struct found *self)
 	memcpy(e.key, q->cursor + 4, e.key_len);
 	memcpy(last.peer.id.b, q->cursor + 4 + e.key_len, XOS_ID_LEN);
 	last.extra = &e;
+	/* Release 0.4.0 truncates the key of its cursor, and would get this machine for ever. */
+	if (!feature_level_reached(env, FEATURE_LEVEL_0_5) && e.key_len == WIRE_SELECT_ORDER_MAX &&
+	    self->extra->key_len > e.key_len && !memcmp(self->extra->key, e.key, e.key_len))
+		last.extra = self->extra;
 	return rank_cmp(self, &last) > 0;
 }
 
@@ -170,7 +175,7 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 	if (q->claim == QUERY_CLAIM_TAKE && reserve_holds(s, q, owner_of(plan)))
 		put_held_first(&e);
 	self.extra = &e;
-	if (!behind(q, &self))
+	if (!behind(s->env, q, &self))
 		return true;
 	rank_show(q, set, &e, shown);
 	if (attr_set_get(&s->attributes, bytes_str("machine"), &a) && a.type == ATTR_STRING &&

@@ -69,7 +69,7 @@ ctl 1 attr set more "$(seq -f 'more%g' -s ' ' 300)"
 run_fail_with "'show' are too long" "or fails" ctl 0 select 'show features, more'
 
 ctl 0 dir namespace add long-ring backend ring index tenant,image ttl 1h
-ctl 0 dir namespace add long-kad index tenant,image ttl 1h
+ctl 0 dir namespace add long-kad backend kad index tenant,image ttl 1h
 for ns in long-ring long-kad; do
 	for hour in 09 17 12; do
 		wait_until 30 ctl 1 dir provide $ns h$hour tenant=6f1c2a9e-3b7d-4c58-9a10-5e2f8d4b7c31 \

@@ -121,6 +121,7 @@ done <<-SQL
 	1 0|"SAVEPOINT s", $add
 	1 2|$add, $bad, "BEGIN; SAVEPOINT s; ROLLBACK TO s; INSERT INTO a VALUES(1); COMMIT"
 	1 1|$add, $bad, "SELECT '; BEGIN' AS [; END]; SAVEPOINT s; RELEASE s -- ; BEGIN"
+	1 1|$add, $bad, "SAVEPOINT a; SAVEPOINT b; RELEASE SAVEPOINT [A]"
 	1 1|$add, $bad, "CREATE TRIGGER x AFTER INSERT ON a BEGIN SELECT 1; END; DROP TRIGGER x"
 SQL
 is "$(web request -H 'Content-Type: text/plain' -d 'SELECT 7' | jq -c '.results[0].values')" '[[7]]' \

@@ -78,9 +78,23 @@ static bool creates_trigger(struct token t)
 	return is(t, "CREATE") && is(skip(skip(next(t), "TEMP"), "TEMPORARY"), "TRIGGER");
 }
 
+static struct token unquoted(struct token t)
+{
+	return t.len >= 2 && strchr("'\"`[", *t.text) ? (struct token){ t.text + 1, t.len - 2 } : t;
+}
+
+static bool same_name(struct token a, struct token b)
+{
+	a = unquoted(a);
+	b = unquoted(b);
+	return a.len == b.len && !sqlite3_strnicmp(a.text, b.text, (int)a.len);
+}
+
+/* Releasing the outermost savepoint releases all, so only those with its name are counted. */
 bool spans_transaction(const char *text)
 {
 	bool begun = false;
+	struct token outermost = {};
 	size_t savepoints = 0;
 
 	for (struct token t = next((struct token){ text, 0 }); t.len; t = next_statement(t)) {
@@ -95,13 +109,16 @@ bool spans_transaction(const char *text)
 			   (rollback && is(skip(next(t), "TRANSACTION"), "TO"))) {
 			if (!begun && !savepoints)
 				return true;
-			savepoints -= !begun && !rollback;
+			savepoints -= !begun && !rollback &&
+				      same_name(skip(next(t), "SAVEPOINT"), outermost);
 		} else if (rollback || is(t, "COMMIT") || is(t, "END")) {
 			if (!begun)
 				return true;
 			begun = false;
-		} else {
-			savepoints += !begun && is(t, "SAVEPOINT");
+		} else if (!begun && is(t, "SAVEPOINT") &&
+			   (!savepoints || same_name(next(t), outermost))) {
+			outermost = next(t);
+			savepoints++;
 		}
 	}
 	return begun || savepoints;
