@@ -43,6 +43,8 @@
  * @savepoints: the names of the client's savepoints, each ended by NUL; NULL before revision 5
  * @refusal: why the statement is not allowed
  * @settings: what the statement sets them to
+ * @is_setting: it does nothing else
+ * @unenforced: another statement has run with foreign keys off
  * @error: why the transaction failed
  * @changes_before: sqlite3_total_changes64() at its start
  */
@@ -57,6 +59,8 @@ struct request {
 	sqlite3_str *savepoints;
 	const char *refusal;
 	unsigned int settings;
+	bool is_setting;
+	bool unenforced;
 	char error[512];
 	sqlite3_int64 changes_before;
 };
@@ -126,6 +130,7 @@ static bool take_setting(const char *name, const char *value)
 	if (!bit || !value || current.query || !(listed(on, value) || listed(off, value)))
 		return false;
 	current.settings = listed(on, value) ? current.settings | bit : current.settings & ~bit;
+	current.is_setting = true;
 	return true;
 }
 
@@ -376,6 +381,7 @@ int statements(const char *text, step_fn step, void *ctx)
 	while (!err && *text) {
 		current.verb = current.refusal = NULL;
 		current.settings = settings_get();
+		current.is_setting = false;
 		if (sqlite3_prepare_v2(db, text, -1, &stmt, &text))
 			return failed();
 		if (stmt && current.query && (!sqlite3_stmt_readonly(stmt) || *skip_blanks(text)))
@@ -384,6 +390,8 @@ int statements(const char *text, step_fn step, void *ctx)
 			err = transaction(current.verb[0]);
 		else if (stmt)
 			err = step(stmt, ctx);
+		current.unenforced |= stmt && !current.is_setting &&
+				      !(current.settings & SETTING_FOREIGN_KEYS);
 		sqlite3_finalize(stmt);
 		settings_set(current.settings);
 	}
@@ -495,7 +503,7 @@ static int dispatch(const struct xos_vnode_request *r, char *text)
 
 static int sql(const struct xos_vnode_request *r, char *text, bool query)
 {
-	bool strict = xos_vnode_revision() >= 4;
+	bool strict = xos_vnode_revision() >= 4, enforced;
 	sqlite3_int64 rowid;
 	int err;
 
@@ -514,7 +522,11 @@ static int sql(const struct xos_vnode_request *r, char *text, bool query)
 				    .loading = !strcmp(r->operation, "load"),
 				    .strict = strict,
 				    .changes_before = sqlite3_total_changes64(db) };
+	enforced = xos_vnode_revision() >= 5 && settings_get() & SETTING_FOREIGN_KEYS;
 	err = dispatch(r, text);
+	/* A script that turns foreign keys off for itself does not do so for other clients. */
+	if (enforced && current.unenforced)
+		settings_set(settings_get() | SETTING_FOREIGN_KEYS);
 	/* Query plans must be those of a replica that loads the schema from a snapshot. */
 	if (current.strict && current.reload && !query)
 		sqlite3_exec(db, RELOAD_SCHEMA, NULL, NULL, NULL);

@@ -72,6 +72,8 @@ run_ok "settings of the database are allowed" sql 'PRAGMA foreign_keys=ON; PRAGM
 run_ok "so are schema changes and virtual tables" \
 	sql "ALTER TABLE child RENAME TO c; CREATE VIRTUAL TABLE f USING fts5(v); INSERT INTO f VALUES('a b')"
 run_ok "and VACUUM" sql VACUUM
+is "$(sql 'PRAGMA foreign_keys=OFF; BEGIN; PRAGMA foreign_keys; COMMIT') $(sql 'PRAGMA foreign_keys')" "0 1" \
+	"a script turns foreign keys off only for itself"
 
 holds "all replicas restart from snapshots" restart_from_snapshots
 is "$(rows) $(read_all db query 'PRAGMA user_version') $(read_all db query "SELECT v FROM f('b')")" \
@@ -148,6 +150,7 @@ run_ok "nor VACUUM" sql VACUUM
 sql 'DROP TABLE big; PRAGMA foreign_keys=OFF; PRAGMA recursive_triggers=ON' >"$d/out"
 sql VACUUM >"$d/out"
 web backup >"$d/file"
+run_ok "xosctl adds nothing to a binary reply" cmp "$d/file" <(ctl 1 vnode call db backup)
 sql 'DELETE FROM j' >"$d/out"
 is "$(web load --data-binary "@$d/file")$(web query -d 'SELECT count(*) FROM j')" 3 "a database file is saved and loaded"
 page=$(web query -d "SELECT rootpage - 1 FROM sqlite_schema WHERE name = 'j'")
