@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/remote.sh"
 
-plan 35
+plan 36
 
 grid_built
 d=$XOS_TMP
@@ -21,6 +21,9 @@ ctl 0 key put large - <"$d/large"
 ctl 0 key put '\x01\xff' '\x00'
 ctl 0 key put "$(printf 'k%.0s' $(seq 1024))" longest
 all() { ctl "$1" key range "${@:2}"; }
+count() { all 0 "$@" | wc -l; }
+is "$(count from user/3 prefix user/2/) $(count to user/2 prefix user/2/) $(count prefix user/2/ from a to z)" "0 0 100" \
+	"a range has the keys within all its bounds"
 
 # --- backup ---------------------------------------------------------------------------------
 is "$(ctl 1 backup "$d/all")" "403 items, all as they were at one moment" "everything is in a backup"

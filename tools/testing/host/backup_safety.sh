@@ -48,8 +48,9 @@ x vo token node out link
 run_ok "so does a token" grep -q BEGIN target
 run_fail_with 'cannot follow' "a link to nowhere is refused" x backup dangling
 run_fail_with 'minutes or months' "so is an ambiguous unit" x backup schedule every 1M
-matches "$(x backup part prefix a prefix k 2>&1)" "given twice.*'a' is ignored.*1 items" "a script is warned of a repeated option"
-run_fail_with cancelled "and a terminal is asked" answer n key range prefix a prefix k
+run_fail_with 'give only one' "a backup drops no prefix" x backup part prefix a prefix k
+matches "$(x key range limit 2 limit 1 2>&1)" "given twice.*'2' is ignored" "a script is warned of a repeated option"
+run_fail_with cancelled "and a terminal is asked" answer n key range limit 2 limit 1
 run_ok "but not about a value that equals a keyword" answer n key range from to to z
 run_fail_with '"vnode delete db" deletes.*cancelled' "a destructive command asks, with its full name" answer '' vnode d db
 for name in t1 t2 t3; do x topic publish $name m >out; done

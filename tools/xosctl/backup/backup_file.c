@@ -44,6 +44,10 @@ bool backup_take_prefix(struct args *args, struct backup_range *range, int *stat
 		return false;
 	word = args_next(args);
 	*status = EXIT_OK;
+	if (!range_is_all(range)) {
+		*status = fail(EXIT_SYNTAX, "prefix: give only one; run the command for each");
+		return true;
+	}
 	if (!word || text_unescape(word, &prefix) || !prefix.len || prefix.len > WIRE_CTL_KEY_MAX) {
 		*status = fail(EXIT_SYNTAX, "prefix: a key of 1 to %d bytes is expected",
 			       WIRE_CTL_KEY_MAX);

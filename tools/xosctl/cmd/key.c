@@ -159,6 +159,7 @@ struct span {
 static int take_span(struct args *args, struct span *s, const char *word, unsigned long max,
 		     unsigned long *number)
 {
+	struct bytes prefix = {}, end;
 	int status = EXIT_OK;
 
 	while (status == EXIT_OK && args->argc) {
@@ -167,16 +168,23 @@ static int take_span(struct args *args, struct span *s, const char *word, unsign
 		} else if (args_match(args, "to")) {
 			status = take_key(args, "to", &s->to);
 		} else if (args_match(args, "prefix")) {
-			status = take_key(args, "prefix", &s->from);
-			if (status == EXIT_OK)
-				s->to = prefix_end(s->from, s->room);
+			status = take_key(args, "prefix", &prefix);
 		} else if (args_match(args, word)) {
 			status = args_uint(args, word, max, number);
 		} else {
 			status = args_end(args);
 		}
 	}
-	return status;
+	if (status != EXIT_OK || !prefix.len)
+		return status;
+	end = prefix_end(prefix, s->room);
+	if (bytes_cmp(s->from, prefix) < 0)
+		s->from = prefix;
+	if (end.len && (!s->to.len || bytes_cmp(end, s->to) < 0))
+		s->to = end;
+	if (s->to.len && bytes_cmp(s->from, s->to) > 0)
+		s->from = s->to;
+	return EXIT_OK;
 }
 
 static int range(struct args *args)

@@ -7,6 +7,7 @@
 
 #include <vnode/container/vnode.h>
 #include <vnode/order/key.h>
+#include <common/base/textfile.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/hctl.h>
 #include <common/wire/generated/vctl.h>
@@ -238,7 +239,7 @@ static int purge_cmd(struct args *args)
 	return take_name(args, &name) ?: vnode_purge(name, args);
 }
 
-/* What the service said goes out as it is; how it went is the exit status. */
+/* What the service said goes out as it is, but a text ends its line; how it went is the exit status. */
 static int reply_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct wire_vctl_reply m, *out = ctx;
@@ -250,7 +251,8 @@ static int reply_item(void *ctx, uint16_t type, struct bytes msg)
 		fail(EXIT_REFUSED, "%.*s", (int)m.data.len, (const char *)m.data.data);
 	if (out->result == WIRE_VN_RESULT_OK && m.data.len) {
 		fwrite(m.data.data, 1, m.data.len, stdout);
-		if (m.data.data[m.data.len - 1] != '\n')
+		if (m.data.data[m.data.len - 1] != '\n' && utf8_valid(m.data) &&
+		    !memchr(m.data.data, 0, m.data.len))
 			putchar('\n');
 	}
 	return 0;
