@@ -222,6 +222,7 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
       - { name: replicas, type: u32, required: true, doc: As in deploy-entry. }
       - { name: where, type: string, max-len: 2048, required: true, doc: As in deploy-entry. }
+      - { name: alone, type: flag, doc: As in vctl-file. From format 3. }
 
   - name: run-start
     doc: First message to xos-runner. Closing the connection kills the program.

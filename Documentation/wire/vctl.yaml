@@ -190,6 +190,7 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
       - { name: backed, type: nest, nested-attributes: vctl-backed, required: true, doc: The backup. }
       - { name: prologue, type: u32, doc: "Number of records before the chunks: a deploy-info, then the deploy-data of its distributed files." }
+      - { name: alone, type: flag, doc: "No replica led, so the latest acknowledged requests may be missing." }
 
   - name: vctl-upgrade
     doc: Run another file of the service, while it serves. Answered by vctl-tried, if it was tried here, and vctl-reply when the replicas run it.

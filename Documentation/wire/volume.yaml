@@ -70,6 +70,6 @@ messages:
       - { name: data, type: binary, min-len: 4096, max-len: 4096, doc: In the reply - the contents. }
 
   - name: vol-packed
-    doc: Part of a backup of format 2, in place of vol-change messages.
+    doc: Part of a backup of format 2 or 3, in place of vol-change messages.
     attributes:
       - { name: frame, type: binary, max-len: 532480, required: true, doc: A Zstandard frame with up to vol-batch-max bytes of whole vol-change messages. }

@@ -97,7 +97,7 @@ for i in 1 2 3; do
 done
 lonely() { [ "$(field "$left" counter leader) $(field "$left" counter leader-addr)" = "false null" ]; }
 wait_until 30 lonely
-matches "$("$bin/xosctl" -r "$d/$left/run" vnode backup counter - 2>&1 >"$d/rest"; echo $?)" 'no replica leads.*2$' \
+matches "$("$bin/xosctl" -r "$d/$left/run" vnode backup counter - 2>&1 >"$d/rest"; echo $?)" 'had no leader.*2$' \
 	"the one that is left gives a backup, and says what it is worth"
 run_ok "its replica goes" ctl "$left" vnode delete counter here
 run_ok "and comes back as the only one of a new group" ctl "$left" vnode restore counter - <"$d/rest"

@@ -96,6 +96,8 @@ run_fail_with "erased.*backup lone FILE partial" "one replica of three cannot se
 recover() { vnode backup lone lone.backup partial && vnode delete lone here && vnode restore lone lone.backup; }
 at=0 holds "the advice works" recover
 holds "and brings the service back" wait_until 60 vnode call lone get
+run_fail_with 'no leader' "its backup is marked as incomplete" ctl 0 backup verify lone.backup
+run_fail_with "no leader.*nothing was changed" "and does not replace the service unasked" ctl 0 -y vnode restore lone lone.backup replace
 vnode delete lone purge
 vnode purge lone 2>/dev/null
 

@@ -28,7 +28,7 @@ static int check_named(struct restore *r, const char *name)
 
 	failure_options.context = scratch_printf("virtual node %s", name);
 	status = vnodes_open(&r->vnodes, name, &f, path) ?:
-			 vnode_restore_check_early(name, f, path, r->definition);
+			 vnode_restore_check_early(name, f, path, r->definition, r->partial);
 	failure_options.context = nullptr;
 	stream_close(&f);
 	return status;

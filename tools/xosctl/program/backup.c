@@ -21,11 +21,13 @@
 #include "migrate/program_backup.h"
 #include "oci/oci.h"
 
-#define VERSION		  2
+/* Version 3 has added the mark of a backup without a leader. */
+#define VERSION		  3
 #define COMPRESSION_LEVEL 1
 
 struct summary {
 	uint32_t version;
+	bool alone;
 	char name[WIRE_VN_NAME_MAX + 1];
 	char where[WIRE_DEPLOY_WHERE_MAX + 1];
 	uint8_t spec[WIRE_VOL_META_MAX];
@@ -111,7 +113,7 @@ static int read_changes(struct backup_file *f, uint32_t version, change_fn take,
 		*next = backup_next(f, &type);
 		if (!next->len)
 			break;
-		err = (version == VERSION ? unpack : program_backup_unpack_1)(type, *next, &rest);
+		err = (version > 1 ? unpack : program_backup_unpack_1)(type, *next, &rest);
 		if (err == -ENOMSG)
 			return EXIT_OK;
 		if (err)
@@ -125,14 +127,19 @@ static int read_changes(struct backup_file *f, uint32_t version, change_fn take,
 	return status;
 }
 
-int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas, struct bytes where)
+int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas, struct bytes where,
+		   const char **lacks)
 {
 	struct wire_prog_file head = {
 		.version = VERSION, .name = name, .replicas = replicas, .where = where
 	};
 	struct remote r = { .name = name };
-	int status = put_message(to, &wire_prog_file_msg, &head) ?: put_volume(to, &r);
+	int status = remote_status_anyway(&r);
 
+	head.alone = r.here;
+	status = status ?: put_message(to, &wire_prog_file_msg, &head) ?: put_volume(to, &r);
+	if (status == EXIT_OK && head.alone)
+		lack_add(lacks, VNODE_BACKUP_ALONE);
 	if (status == EXIT_OK)
 		status = put_message(to, &wire_vol_config_msg,
 				     &(struct wire_vol_config){ .size = r.status.size,
@@ -166,6 +173,7 @@ static int read_whole(FILE *file, const char *path, struct summary *s)
 	/* The default lets it start on fewer machines. */
 	d->replicas = head.replicas == PROGRAM_REPLICAS ? 0 : head.replicas;
 	s->version = head.version;
+	s->alone = head.alone;
 	read_changes(&f, head.version, NULL, NULL, &msg);
 	if (wire_vol_config_decode(msg, &config) || !backup_sum_ok(&f) ||
 	    spec_load(bytes_of(memcpy(s->spec, config.meta.data, config.meta.len), config.meta.len),
@@ -195,7 +203,7 @@ int program_backup_verify(FILE *f, const char *path)
 	print_uint(PRINT_ANY, "size-mib", ": volume of %s MiB", s.definition.size >> 20);
 	print_close_object();
 	print_nl();
-	return EXIT_OK;
+	return s.alone ? fail(EXIT_REFUSED, "%s: " VNODE_BACKUP_ALONE, path) : EXIT_OK;
 }
 
 static int backup_contents(FILE *file, change_fn take, void *ctx)
@@ -536,6 +544,8 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	}
 	d->prefer = (struct wire_addr_list){ .v = from->hosts, .n = from->hosts_n };
 	d->shares_ports = from->purpose == RESTORE_ROLLBACK || from->purpose == RESTORE_GRID;
+	if (status == EXIT_OK && s.alone)
+		status = vnode_restore_check_alone(from, step);
 	status = status ?: choose_definition(from, step, d, &fallback);
 	/* A running program is not replaced by one that cannot run. */
 	if (status == EXIT_OK && !from->exists)

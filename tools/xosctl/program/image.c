@@ -351,7 +351,7 @@ static void name_damaged_files(FILE *image, const char *blocks)
 static int export_to(struct remote *r, FILE *image, const char *dir)
 {
 	struct damage damage = { 0 };
-	int status = transfer_download(r, write_change, image, &damage);
+	int status = remote_status_anyway(r) ?: transfer_download(r, write_change, image, &damage);
 	struct wire_prog_spec spec;
 
 	if (status == EXIT_OK && !wire_prog_spec_decode(r->status.spec, &spec) && !spec.data.len)
@@ -370,6 +370,10 @@ static int export_to(struct remote *r, FILE *image, const char *dir)
 	if (status == EXIT_OK && TOOL("sh", "-c", "e2fsck -fn \"$0\" 2>&1", path_of(image)))
 		return fail(EXIT_REFUSED,
 			    "exported, but e2fsck finds errors in the volume; check the files");
+	if (status == EXIT_OK && r->here)
+		return fail(
+			EXIT_REFUSED,
+			"exported, but no replica leads, so the latest acknowledged writes may be missing");
 	return status;
 }
 

@@ -83,8 +83,8 @@ int program_export_cmd(struct args *args);
 
 /* @replicas and @where are recorded for a restore. */
 struct backup_file;
-int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas,
-		   struct bytes where);
+int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas, struct bytes where,
+		   const char **lacks);
 /* Does the file begin as the backup of a program? */
 bool program_backup_is(FILE *f);
 int program_backup_verify(FILE *f, const char *path);

@@ -148,8 +148,8 @@ void program_vip_await(const struct remote *r);
 /* transfer.c */
 int transfer_upload(struct remote *r, contents_fn contents, void *from);
 /*
- * Changes that, applied in order, give the volume at one moment. Updates @r->status. A block that
- * cannot be repaired is a failure, unless @damage is given.
+ * Changes that, applied in order, give the volume at one moment. Call remote_status_anyway() first.
+ * Updates @r->status. A block that cannot be repaired is a failure, unless @damage is given.
  */
 int transfer_download(struct remote *r, change_fn take, void *ctx, struct damage *damage);
 

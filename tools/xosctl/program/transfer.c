@@ -208,20 +208,15 @@ static uint64_t image_id(const struct remote *r)
 int transfer_download(struct remote *r, change_fn take, void *ctx, struct damage *damage)
 {
 	struct download d = { .remote = r, .damage = damage, .take = take, .ctx = ctx };
-	int status = remote_status_anyway(r);
+	int status = EXIT_OK;
 	uint64_t image;
 
-	if (status != EXIT_OK)
-		return status;
 	if (!r->status.version)
 		return fail(
 			EXIT_REFUSED,
 			"%.*s has no data yet; if its creation has failed, repeat that or delete it",
 			TEXT(r->name));
-	if (r->here)
-		fputs("xosctl: no replica leads: the most recently acknowledged writes may be missing\n",
-		      stderr);
-	else
+	if (!r->here)
 		status = remote_call(r, &wire_prog_sync_msg,
 				     &(struct wire_prog_sync){ .term = r->status.term,
 							       .syncs = r->status.syncs });

@@ -27,7 +27,7 @@
 /*
  * Each version has only added optional parts, so an earlier file needs no conversion: the group's
  * secret (version 2), its revision, entropy, log and files (3), the start of revision 4 (4), and
- * revision 5 with its idempotency keys (5).
+ * revision 5 with its idempotency keys and the mark of a backup without a leader (5).
  */
 #define VERSION	  5
 #define HEADER	  16
@@ -55,11 +55,12 @@ static int chunk_item(void *ctx, uint16_t type, struct bytes msg)
 		      .at = (from)->info.m.at, .has_at = (from)->info.m.has_at, __VA_ARGS__)
 
 static int put_header(struct backup_file *o, const struct vnode_source *from,
-		      const struct wire_vctl_backed *backed)
+		      const struct wire_vctl_backed *backed, bool alone)
 {
 	struct wire_vctl_file m = { .version = VERSION,
 				    .name = from->name,
 				    .backed = *backed,
+				    .alone = alone,
 				    .prologue = from->records,
 				    .has_prologue = from->records != 0 };
 	uint8_t room[512];
@@ -114,7 +115,7 @@ static int write_chunks(const struct vnode_source *from, struct backup_file *o,
 {
 	struct wire_vctl_backed now = { .snapshot = 0 };
 	int status = EXIT_OK, newer = 0, empty = 0, err = 0;
-	bool log = m->stopped;
+	bool log = m->stopped, alone = m->alone;
 
 	for (uint32_t n = 0; status == EXIT_OK && !err;) {
 		if (!newer || m->backed.snapshot != now.snapshot) {
@@ -124,7 +125,7 @@ static int write_chunks(const struct vnode_source *from, struct backup_file *o,
 					"new snapshots replace the one being read; raise log-scale or reduce the load");
 			now = m->backed;
 			n = 0;
-			err = put_header(o, from, &now);
+			err = put_header(o, from, &now, alone);
 		} else if (!m->chunk.len) {
 			pause_ms(AGAIN_MS);
 			if (++empty == TRIES_MAX)
@@ -173,8 +174,7 @@ static int back_up(struct vnode_source *from, struct backup_file *o, const char 
 		backup_notice("%s does not run; saving its last snapshot and the log after it",
 			      scratch_text(from->name));
 	if (m.alone)
-		lack_add(lacks,
-			 "no replica leads, so the latest acknowledged requests may be missing");
+		lack_add(lacks, VNODE_BACKUP_ALONE);
 	return write_chunks(from, o, &m);
 }
 
@@ -186,7 +186,7 @@ int vnode_backup_write(struct bytes name, struct backup_file *to, const char *pa
 	int status = vnode_describe(name, &from.info);
 
 	if (status == EXIT_OK && vnode_file_is_program(m->file))
-		status = program_backup(name, to, m->replicas, m->where);
+		status = program_backup(name, to, m->replicas, m->where, lacks);
 	else if (status == EXIT_OK)
 		status = back_up(&from, to, lacks);
 	free(from.prologue.data);
@@ -311,6 +311,18 @@ int vnode_backup_verify(FILE *f, const char *path)
 	print_uint(PRINT_ANY, "snapshot", ": snapshot %s", m.backed.index);
 	print_close_object();
 	print_nl();
+	return m.alone ? fail(EXIT_REFUSED, "%s: " VNODE_BACKUP_ALONE, path) : EXIT_OK;
+}
+
+int vnode_restore_check_alone(const struct vnode_restore *r, enum vnode_restore_step step)
+{
+	if (step == RESTORE_CHECK && r->exists && !r->partial)
+		return fail(EXIT_REFUSED,
+			    "%s: " VNODE_BACKUP_ALONE
+			    "; nothing was changed. The option 'partial' accepts this",
+			    r->path);
+	if (step == RESTORE_CREATE)
+		backup_notice("%s: " VNODE_BACKUP_ALONE, r->path);
 	return EXIT_OK;
 }
 
@@ -532,7 +544,9 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 			EXIT_REFUSED,
 			"%s is a backup of %s, and a service cannot be renamed; restore it as %s, or name another file",
 			r->path, its_name, its_name);
-	if (needs_match(r, step, place.where))
+	if (m.alone)
+		status = vnode_restore_check_alone(r, step);
+	if (status == EXIT_OK && needs_match(r, step, place.where))
 		status = vnode_restore_check_machines(r, place.where, 1);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status ?: compare_definitions(r);

@@ -56,7 +56,8 @@ int vnode_restore_with_keys(const struct desired_state *saved, const char *name,
 			    const char *path, bool in_place, bool definition, const char **lacks);
 
 /* The checks of such a restore in place, before "xosctl restore" has changed anything. */
-int vnode_restore_check_early(const char *name, FILE *file, const char *path, bool definition);
+int vnode_restore_check_early(const char *name, FILE *file, const char *path, bool definition,
+			      bool partial);
 
 enum vnode_restore_purpose {
 	RESTORE_COPY,
@@ -80,6 +81,7 @@ enum vnode_restore_purpose {
  * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
  * @definition: it gets the definition of the backup, although it replaces a virtual node
+ * @partial: it may replace a virtual node by an incomplete backup
  * @early: it is only checked, and the secrets and vips of the backup are not restored yet
  * @saved: the file with the state that it replaces, once there is one
  * @saved_file: see vnode_restore_open_saved()
@@ -104,6 +106,7 @@ struct vnode_restore {
 	uint64_t origin;
 	enum vnode_restore_purpose purpose;
 	bool definition;
+	bool partial;
 	bool early;
 	const char *saved;
 	FILE *saved_file;
@@ -156,5 +159,11 @@ int vnode_backup_check(FILE *f, const char *path);
 
 /* Accept a replay that differs from the log. */
 int vnode_resume(struct bytes name);
+
+#define VNODE_BACKUP_ALONE \
+	"it had no leader, so the backup may lack the latest acknowledged changes"
+
+/* The backup of @r was made without a leader. Refuse it, or say so. */
+int vnode_restore_check_alone(const struct vnode_restore *r, enum vnode_restore_step step);
 
 #endif

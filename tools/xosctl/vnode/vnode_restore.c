@@ -625,7 +625,7 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 {
 	char file[PATH_MAX], text[WIRE_VN_NAME_MAX + 1];
 	struct vnode_restore r = { .name = name, .path = file, .options.argv = rest->argv };
-	bool in_place = false, dry_run = false, partial = false;
+	bool in_place = false, dry_run = false;
 	int status = EXIT_OK;
 	FILE *identity = NULL;
 
@@ -637,7 +637,7 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 		else if (args_match(rest, "dry-run"))
 			dry_run = true;
 		else if (args_match(rest, "partial"))
-			partial = true;
+			r.partial = true;
 		else if (args_match(rest, "identity"))
 			status = age_take_identity(rest, &identity);
 		else
@@ -651,7 +651,7 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 	stream_close(&identity);
 	stream_close(&r.file);
 	stream_close(&r.saved_file);
-	return status ?: lack_report("the restore has ended", r.lacks, partial);
+	return status ?: lack_report("the restore has ended", r.lacks, r.partial);
 }
 
 int vnode_restore_with_keys(const struct desired_state *saved, const char *name, FILE *file,
@@ -661,7 +661,9 @@ int vnode_restore_with_keys(const struct desired_state *saved, const char *name,
 				   .path = path,
 				   .file = file,
 				   .purpose = RESTORE_WITH_KEYS,
-				   .definition = definition };
+				   .definition = definition,
+				   /* vnode_restore_check_early() has decided. */
+				   .partial = true };
 	int status;
 
 	if (saved)
@@ -672,13 +674,15 @@ int vnode_restore_with_keys(const struct desired_state *saved, const char *name,
 	return status;
 }
 
-int vnode_restore_check_early(const char *name, FILE *file, const char *path, bool definition)
+int vnode_restore_check_early(const char *name, FILE *file, const char *path, bool definition,
+			      bool partial)
 {
 	struct vnode_restore r = { .name = bytes_str(name),
 				   .path = path,
 				   .file = file,
 				   .purpose = RESTORE_WITH_KEYS,
 				   .definition = definition,
+				   .partial = partial,
 				   .early = true };
 	int status = find_existing(&r, name);
 

@@ -160,7 +160,7 @@ once() { # node, virtual node, operation and arguments...
 	return $status
 }
 # The last two are texts of the first release.
-undecided='outcome is unknown|try again|no replica leads|no response in'
+undecided='outcome is unknown|try again|no replica leads|had no leader|no response in'
 open_session() { # virtual node
 	echo 0 >"$d/number.$1"
 	sessions[$1]=$(ctl 1 vnode session "$1")
