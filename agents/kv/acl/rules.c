@@ -382,6 +382,8 @@ static bool alike(const struct acl_rule *have, const struct acl_rule *want)
 
 static bool replaces(const struct acl_rule *rule, const struct acl_rule *have)
 {
+	if (rule->right == ACL_ITEMS && have->right == ACL_ITEMS)
+		return bytes_eq(have->who, rule->who) && bytes_eq(have->prefix, rule->prefix);
 	if (rule->right == ACL_ITEMS || have->right == ACL_ITEMS ||
 	    !(acl_is_none(rule) || acl_is_none(have)))
 		return alike(have, rule);

@@ -98,6 +98,11 @@ ctl 0 user add caller call 'sum*' call 'a\x2a' >/dev/null
 prefixes() { ctl 0 acl show newcomer && ctl 0 user show caller | grep -o 'call .*'; }
 granted=$(prefixes)
 is "$(xargs <<<"$granted")" 'newcomer call sum* call sum* call a*' "a final * makes the name of a service a prefix"
+ctl 0 user add withdrawn write z/ call sum call other items=2 z/ >/dev/null
+ctl 0 acl add withdrawn items=9 z/ && ctl 0 acl del withdrawn call other
+is "$(ctl 0 acl show withdrawn | cut -d' ' -f2- | sort | xargs)" 'call sum$ items=9 z/ write z/' "acl shows and changes the call and the quota of a user"
+ctl 0 acl del withdrawn 2>/dev/null
+is "$(ctl 0 user show withdrawn | grep -c call)" 0 "acl del withdraws all its permissions"
 ctl 0 export >grid.yaml
 ctl 0 acl del newcomer 2>/dev/null
 ctl 0 user set caller read x >/dev/null

@@ -75,7 +75,7 @@ SUDO_USER=operator holds "the file is applied" apply site/grid.yaml
 first=$(latest .version)
 is "$(x -j history | jq -r ".[] | select(.version > $before) | [.person, .machine, .command] | join(\" \")")" \
 	"operator m1 apply" "as one version, with the person behind sudo"
-is "$(x -j acl show report | jq -r '[.[].prefix] | sort | join(" ")')" "022 1.10 80:80 no" "values mean what was typed"
+is "$(x -j acl show report | jq -r '[.[] | select(.right != "call").prefix] | sort | join(" ")')" "022 1.10 80:80 no" "values mean what was typed"
 is "$(x config get tls.name)" a.example,b.example "the commands see its settings"
 matches "$(x user renew shop out shop)" password "a new user gets its credentials from renew"
 

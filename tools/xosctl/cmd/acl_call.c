@@ -40,6 +40,12 @@ static struct calls calls_of(const struct desired_entry *e)
 	return calls;
 }
 
+/* The entry of a user has its rules for "call". Other names have an entry for these alone. */
+static const struct desired_entry *entry_of(const struct desired_state *s, const char *who)
+{
+	return desired_find(s, DESIRED_USER, who) ?: desired_find(s, DESIRED_CALL, who);
+}
+
 static uint32_t position_of(const struct calls *calls, struct bytes rule)
 {
 	uint32_t at = 0;
@@ -148,10 +154,12 @@ int acl_calls_show(const char *who)
 
 	if (!s)
 		return status;
-	desired_for_each(e, s, DESIRED_CALL) {
-		/* The entry has no effect once a user of that name was made. */
-		if ((!who || !strcmp(e->name, who)) && !desired_find(s, DESIRED_USER, e->name))
-			print_calls(e);
+	for (const char *const *kind = (const char *[]){ DESIRED_CALL, DESIRED_USER, nullptr };
+	     *kind; kind++) {
+		desired_for_each(e, s, *kind) {
+			if ((!who || !strcmp(e->name, who)) && e == entry_of(s, e->name))
+				print_calls(e);
+		}
 	}
 	free(s);
 	return status;
@@ -188,10 +196,11 @@ bool acl_calls_need_none(const struct desired_state *s, const char *who, bool no
 static int store(const struct desired_state *s, const char *who, const struct calls *calls,
 		 bool keep)
 {
-	struct desired_change c = { .kind = DESIRED_CALL,
+	const bool of_user = calls_of(desired_find(s, DESIRED_USER, who)).n;
+	struct desired_change c = { .kind = of_user ? DESIRED_USER : DESIRED_CALL,
 				    .name = who,
 				    .value = acl_calls_encode(calls->v, calls->n),
-				    .remove = !calls->n && !keep };
+				    .remove = !calls->n && !keep && !of_user };
 	uint64_t version = 0;
 
 	if (!desired_change_alters(&c, desired_find(s, c.kind, who)))
@@ -239,7 +248,7 @@ static int try_change(void *ctx)
 	if (status != EXIT_OK)
 		return status;
 	none = acl_has_none(rules, c->who);
-	calls = calls_of(c->op == CALLS_CLEAR ? nullptr : desired_find(s, DESIRED_CALL, c->who));
+	calls = calls_of(c->op == CALLS_CLEAR ? nullptr : entry_of(s, c->who));
 	if (c->op == CALL_ADD)
 		status = acl_calls_check(s, c->who) ?: edit(&calls, c->rule, true);
 	else if (c->op == CALL_REMOVE)
@@ -266,7 +275,7 @@ int acl_calls_exist(const char *who, bool *exist)
 	const struct desired_state *s;
 	int status = desired_read_latest(&s);
 
-	*exist = status == EXIT_OK && calls_of(desired_find(s, DESIRED_CALL, who)).n;
+	*exist = status == EXIT_OK && calls_of(entry_of(s, who)).n;
 	return status;
 }
 
