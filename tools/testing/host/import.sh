@@ -113,6 +113,11 @@ ZADD z 0.1 a inf b
 XADD x 1-1 a b
 XGROUP CREATE x g 0
 XADD y 1-1 a b
+XADD q 1-1 a b
+XADD q 2-1 a b
+XGROUP CREATE q g 0
+XREADGROUP GROUP g c STREAMS q >
+XDEL q 2-1
 SET t v
 EOF
 again() { over_tls "${trust[@]}" cert cert.pem key key.pem; }
@@ -127,9 +132,10 @@ ZADD z 0.2 a
 XGROUP SETID x g 1-1
 XADD y 2-1 a b
 XDEL y 2-1
+XACK q g 1-1
 EXPIRE t 1000
 EOF
-run_fail_with 'existing 7 .* different 7' "and changed ones are not" again
+run_fail_with 'existing 8 .* different 8' "and changed ones are not" again
 
 restore() { python3 -c 'import sys; sys.stdout.buffer.write(bytes.fromhex(sys.argv[1]))' "$2" | target -x restore "$1" 0; }
 restore set 140d0d0000000200816102816202ff0e0011686fb8e70f2bac >out

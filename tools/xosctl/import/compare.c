@@ -146,7 +146,55 @@ static bool same_elements(struct comparison *c, const struct unordered *u)
 	return same;
 }
 
-/* The pending entries are not compared, because a copy drops those that were deleted. */
+/* @theirs is pending at the source. A copy drops it if it was deleted from the stream. */
+static bool same_delivery(struct comparison *c, const redisReply *group, const redisReply *theirs,
+			  long long *found)
+{
+	const char *id = theirs->element[0]->str;
+	redisReply *ours = server_call(c->im, &c->im->to, "XPENDING %b %b %s %s 1", KEY(c),
+				       REPLY_BYTES(group), id, id);
+	bool pending = ours && ours->elements, same;
+	redisReply *entry = !ours || pending ? nullptr :
+					       server_call(c->im, &c->im->from, "XRANGE %b %s %s",
+							   KEY(c), id, id);
+
+	c->failed |= !pending && !entry;
+	same = pending ? ours->element[0]->elements > 1 &&
+				 replies_equal(ours->element[0]->element[1], theirs->element[1]) :
+			 entry && !entry->elements;
+	*found += pending;
+	freeReplyObject(ours);
+	freeReplyObject(entry);
+	return same;
+}
+
+/* @count: the entries that are pending in the grid. */
+static bool same_pending(struct comparison *c, const redisReply *group, long long count)
+{
+	constexpr size_t PAGE = 500;
+	char next[ID_TEXT_MAX] = "-";
+	long long found = 0;
+	bool same = true;
+
+	for (size_t n = PAGE; same && n == PAGE;) {
+		redisReply *page = server_call(c->im, &c->im->from, "XPENDING %b %b %s + %d",
+					       KEY(c), REPLY_BYTES(group), next, (int)PAGE);
+
+		c->failed |= !page;
+		same = page;
+		for (n = 0; same && n < page->elements; n++) {
+			const redisReply *e = page->element[n];
+
+			same = e->elements > 1 && e->element[0]->str &&
+			       same_delivery(c, group, e, &found);
+			if (same)
+				stream_id_after(e->element[0]->str, next);
+		}
+		freeReplyObject(page);
+	}
+	return same && found == count;
+}
+
 static bool same_groups(struct comparison *c)
 {
 	static const char *const fields[] = { "name", "last-delivered-id" };
@@ -156,6 +204,8 @@ static bool same_groups(struct comparison *c)
 		for (size_t f = 0; same && f < 2; f++)
 			same = replies_equal(info_field(c->from->element[i], fields[f]),
 					     info_field(c->to->element[i], fields[f]));
+		same = same && same_pending(c, info_field(c->from->element[i], "name"),
+					    info_field(c->to->element[i], "pending")->integer);
 	}
 	return same;
 }
