@@ -8,7 +8,6 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/minmax.h>
-#include <select/lang/compare.h>
 
 /* Bytes of a number in a key, with its type. */
 #define NUMBER_LEN 11
@@ -23,7 +22,7 @@ _Static_assert(ATTR_INT == DIR_RANGE_NUMBER + 1 && ATTR_STRING == DIR_RANGE_TEXT
  * @NUMBERS: those with a number
  * @STRINGS: those with a string that sorts by its bytes
  * @OTHERS: booleans and versions, which the index does not order
- * @DOTTED: strings such as 3.9.1, v1.9 or 0.12345, which sort as versions or numbers
+ * @DOTTED: strings such as 3.9.1, v1.9, 1e-05 or 0.12345, which sort as versions or numbers
  * @MISSING: records without the attribute, which are not in the index
  */
 enum stage {
@@ -199,11 +198,14 @@ static void skip_undotted(struct dir_task *t, struct bytes key)
 	/* The index has only the start of a long string. */
 	if (at >= key.len || at - start >= SHARED_MAX)
 		return;
-	/* Further records can have the value v12, which is a version. */
-	if (!key.data[at] && compare_has_v(bytes_of(key.data + start, at - start)))
+	/* Further records can have a value such as v12, a number beyond 63 bits, or 1e-05. */
+	if ((!key.data[at] && at > start + 1) || key.data[at] == 'e')
 		return;
 	memcpy(next, key.data, at);
-	next[at] = key.data[at] <= '.' ? '.' : key.data[at] < '0' ? '0' : 0xff;
+	next[at] = key.data[at] <= '.' ? '.' :
+		   key.data[at] < '0'  ? '0' :
+		   key.data[at] < 'e'  ? 'e' :
+					 0xff;
 	if (key.data[start] > '9' && key.data[start] < 'v') {
 		at = start;
 		next[at] = 'v';

@@ -285,19 +285,23 @@ static void test_oracle(void **state)
 /* Pruning agrees with evaluation for every pair of types, too. */
 static void test_mixed_types(void **state)
 {
-	static const char *const values[] = { "4",     "16",	"007",	    "3.1",	"3.10",
-					      "3.9",   "3.9.1", "3.1000",   "-0.5",	"0.0001",
-					      "4gb",   "1234d", "1.001KiB", "NO",	"false",
-					      "DE",    "1x",	"amd64",    "x86_64",	"4.0.0",
-					      "3.9.0", "4.0",	"4.0000",   "-0.50000", "0.00010",
-					      "v1.9",  "v1.10", "v2",	    "v10" };
+	static const char *const values[] = {
+		"4",	    "16",     "007",	 "3.1",
+		"3.10",	    "3.9",    "3.9.1",	 "3.1000",
+		"-0.5",	    "0.0001", "4gb",	 "1234d",
+		"1.001KiB", "NO",     "false",	 "DE",
+		"1x",	    "amd64",  "x86_64",	 "4.0.0",
+		"3.9.0",    "4.0",    "4.0000",	 "-0.50000",
+		"0.00010",  "v1.9",   "v1.10",	 "v2",
+		"v10",	    "1e-05",  "2.5e-05", "18446744073709551615"
+	};
 	static const char *const ops[] = { "==", "!=", "<", "<=", ">", ">=" };
 	const size_t n = sizeof(values) / sizeof(*values);
 
 	memset(row, 0, sizeof(row));
 	row[ARCH].present = true;
 	for (size_t i = 0; i < n * n * 12; i++) {
-		const char *quote = i / n / n % 2 ? "\"" : "";
+		const char *quote = i / n / n % 2 || i / n % n == n - 1 ? "\"" : "";
 
 		SPELL(row[ARCH], "%s", values[i % n]);
 		store_row();

@@ -123,10 +123,7 @@ void request_select_warnings(struct requests *all, const struct select_op *op, s
 {
 	struct attr_set known = *select_attributes(all->select);
 	const struct attr_set *dynamic;
-	const struct notes_context c = { .text = text,
-					 .noun = "machine",
-					 .known = &known,
-					 .exhaustive = op->outcome != SELECT_LIMIT };
+	struct notes_context c = { .text = text, .noun = "machine", .known = &known };
 	struct query_error err;
 	struct query q;
 	struct attr a;
@@ -134,6 +131,7 @@ void request_select_warnings(struct requests *all, const struct select_op *op, s
 	out[0] = 0;
 	if (query_parse(text, &q, &err))
 		return;
+	c.exhaustive = op->outcome != SELECT_LIMIT || q.orders_n;
 	dynamic = q.dynamic ? select_dynamic(all->select) : NULL;
 	for (uint32_t i = 0; dynamic && i < dynamic->n; i++) {
 		attr_set_at(dynamic, i, &a);

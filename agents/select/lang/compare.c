@@ -40,6 +40,39 @@ bool compare_is_decimal(struct bytes text)
 	return text.data[i] == '.' && i + 1 < text.len && skip_digits(text, i + 1) == text.len;
 }
 
+/* The digit with weight 10 to the @power; 0 outside the text. */
+static int digit_at(struct bytes t, ptrdiff_t power)
+{
+	ptrdiff_t point = (ptrdiff_t)compare_point(t);
+	ptrdiff_t i = power >= 0 ? point - 1 - power : point - power;
+
+	return i < is_negative(t) || i >= (ptrdiff_t)t.len ? 0 : t.data[i] - '0';
+}
+
+struct bytes compare_expand(struct bytes text, uint8_t out[COMPARE_EXPANDED_MAX])
+{
+	const uint8_t *e = text.len <= COMPARE_EXPANDED_MAX / 4 && text.len ?
+				   memchr(text.data, 'e', text.len) :
+				   nullptr;
+	struct bytes mantissa = bytes_of(text.data, e ? (size_t)(e - text.data) : 0);
+	size_t at = mantissa.len + 2, len = 0;
+	ptrdiff_t exponent = 0, whole = (ptrdiff_t)compare_point(mantissa);
+
+	if (!compare_is_decimal(mantissa) || text.len != at + 2 ||
+	    skip_digits(text, at) != text.len || (e[1] != '-' && e[1] != '+'))
+		return text;
+	exponent = (e[1] == '-' ? -1 : 1) * ((e[2] - '0') * 10 + e[3] - '0');
+	if (is_negative(text))
+		out[len++] = '-';
+	for (ptrdiff_t power = whole + exponent > 0 ? whole + exponent : 0;
+	     power >= 0 || power > exponent - (ptrdiff_t)mantissa.len; power--) {
+		if (power == -1)
+			out[len++] = '.';
+		out[len++] = (uint8_t)('0' + digit_at(mantissa, power - exponent));
+	}
+	return bytes_of(out, len);
+}
+
 /* Do digits, a point and a digit begin at @start? */
 static bool is_dotted(struct bytes t, size_t start)
 {
@@ -113,15 +146,6 @@ bool compare_is_plain(struct bytes text)
 	return !compare_is_decimal(text) && !compare_is_version(text) && number_parse(text, &n);
 }
 
-/* The digit with weight 10 to the @power; 0 outside the text. */
-static int digit_at(struct bytes t, ptrdiff_t power)
-{
-	ptrdiff_t point = (ptrdiff_t)compare_point(t);
-	ptrdiff_t i = power >= 0 ? point - 1 - power : point - power;
-
-	return i < is_negative(t) || i >= (ptrdiff_t)t.len ? 0 : t.data[i] - '0';
-}
-
 /* Exact for any number of digits. */
 static int decimal_cmp(struct bytes a, struct bytes b)
 {
@@ -160,9 +184,11 @@ static bool units_fit(enum attr_unit unit, const struct query_node *v)
 /* Compare a text as a decimal or a version; false unless both sides look like one. */
 static bool digits_cmp(const struct attr *a, const struct compare_value *v, int *out)
 {
-	struct bytes text = a->text;
+	uint8_t room[COMPARE_EXPANDED_MAX];
+	struct bytes text = compare_expand(a->text, room);
 	bool decimals = compare_is_decimal(text) && compare_is_decimal(v->text);
-	bool versions = compare_is_version(text) && compare_is_version(v->text) &&
+	bool versions = text.data != room && compare_is_version(text) &&
+			compare_is_version(v->text) &&
 			compare_has_v(text) == compare_has_v(v->text);
 
 	if (versions && (!decimals || (v->versions && has_point(text) && has_point(v->text))))

@@ -119,10 +119,13 @@ static_assert(QUERY_ORDERS_MAX * FORMS <= NOTES_MAX);
 
 static enum form form_of(const struct attr *a)
 {
+	uint8_t room[COMPARE_EXPANDED_MAX];
 	size_t point = compare_point(a->text);
 
 	if (a->type == ATTR_VERSION)
 		return FORM_VERSION;
+	if (compare_expand(a->text, room).data == room)
+		return FORM_DECIMAL;
 	if (point == a->text.len || !compare_is_version(a->text) || compare_is_quantity(a->name))
 		return FORMS;
 	if (compare_is_ambiguous(a->name, a->text))

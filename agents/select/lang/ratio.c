@@ -2,6 +2,7 @@
 #include <select/lang/ratio.h>
 
 #include <common/base/assert.h>
+#include <select/lang/compare.h>
 
 /* Bytes of the longest name of a unit. */
 #define UNIT_NAME_MAX 6
@@ -89,8 +90,10 @@ bool ratio_parse(struct bytes text, struct ratio *out)
 
 bool ratio_of(const struct attr *a, struct ratio *out)
 {
+	uint8_t room[COMPARE_EXPANDED_MAX];
+
 	if (a->type != ATTR_INT)
-		return ratio_parse(a->text, out);
+		return ratio_parse(compare_expand(a->text, room), out);
 	return a->unit == ATTR_MILLI ? make(a->num, 1000, ATTR_COUNT, out) :
 				       make(a->num, 1, a->unit, out);
 }

@@ -5,7 +5,7 @@
 
 #include <select/lang/attr.h>
 
-/* Numbers are read and compared with 18 decimals. */
+/* Numbers are read, compared and sorted with 18 decimals. */
 #define RATIO_SCALE 1000000000000000000
 
 /**

@@ -13,9 +13,6 @@
 #include <select/lang/scalar.h>
 #include <select/lang/version.h>
 
-/* A key has ten decimals beyond the thousandths. */
-static constexpr int64_t RANK_REST_SCALE = 10000000000;
-
 static const uint64_t group_key[2] = { 0x78732d73656c6563ULL, 0x742d67726f757000ULL };
 
 void rank_of_query(const struct query *q, struct rank *out)
@@ -70,7 +67,8 @@ static void put_bytes(struct buf *b, uint64_t value, uint32_t n)
 /* Pairs of digits, without the zeros at the end. The lowest bit says that more follow. */
 static void put_decimals(struct buf *b, uint64_t rest)
 {
-	for (uint64_t unit = RANK_REST_SCALE / 100; rest; unit /= 100) {
+	rest *= 10;
+	for (uint64_t unit = RATIO_SCALE / 10000; rest; unit /= 100) {
 		uint64_t pair = rest / unit;
 
 		rest %= unit;
@@ -85,9 +83,8 @@ static void put_decimals(struct buf *b, uint64_t rest)
  */
 static void put_number(struct buf *b, const struct ratio *r, bool descending, uint32_t gap)
 {
-	const int64_t step = RANK_REST_SCALE;
-	__int128 scaled = (r->den == 1 ? r->num * RATIO_SCALE : ratio_scaled(r)) /
-			  (RATIO_SCALE / 1000 / step);
+	const int64_t step = RATIO_SCALE / 1000;
+	__int128 scaled = r->den == 1 ? r->num * RATIO_SCALE : ratio_scaled(r);
 	uint64_t rest = (uint64_t)((scaled % step + step) % step);
 	__int128 milli = (scaled - rest) / step + (rest && descending);
 	uint64_t thousandths = (uint64_t)((milli % 1000 + 1000) % 1000);
@@ -100,6 +97,16 @@ static void put_number(struct buf *b, const struct ratio *r, bool descending, ui
 	}
 }
 
+/* A number beyond 63 bits, such as a hash, sorts after all others by the count of its digits. */
+static void put_large(struct buf *b, struct bytes digits)
+{
+	while (digits.data[0] == '0')
+		digits = bytes_of(digits.data + 1, digits.len - 1);
+	put_bytes(b, UINT64_MAX, 8);
+	put_bytes(b, 1000 + compare_point(digits), 2);
+	put_text(b, compare_trim_zeros(digits));
+}
+
 static void put_version(struct buf *b, const struct attr *a)
 {
 	uint8_t padded[COMPARE_VERSION_MAX];
@@ -110,14 +117,19 @@ static void put_version(struct buf *b, const struct attr *a)
 static void put_value(struct buf *b, const struct scalar *s, bool descending, uint32_t gap)
 {
 	const struct attr *a = &s->attr;
-	bool dotted = a->type == ATTR_STRING && compare_point(a->text) < a->text.len;
+	uint8_t room[COMPARE_EXPANDED_MAX];
+	struct bytes text = a->type == ATTR_STRING ? compare_expand(a->text, room) : bytes_str("");
+	bool dotted = compare_point(text) < text.len, decimal = compare_is_decimal(text);
 	struct ratio r = s->fraction;
 
 	/* A string such as 9.2 sorts among the numbers. */
-	if (r.den ||
-	    ((a->type == ATTR_INT || (dotted && compare_is_decimal(a->text))) && ratio_of(a, &r))) {
+	if (r.den || ((a->type == ATTR_INT || (decimal && (dotted || text.data == room))) &&
+		      ratio_of(a, &r))) {
 		put(b, ATTR_INT);
 		put_number(b, &r, descending, gap);
+	} else if (decimal && text.data[0] != '-' && !ratio_of(a, &r)) {
+		put(b, ATTR_INT);
+		put_large(b, text);
 	} else if (a->type == ATTR_VERSION || (dotted && compare_is_version(a->text)) ||
 		   (a->type == ATTR_STRING && compare_has_v(a->text))) {
 		put(b, ATTR_VERSION);

@@ -79,17 +79,28 @@ static void test_keys(void **state)
 		"-0.0116",
 		"-0.011",
 		"-0.0001",
+		"-2.5e-05",
 		"0",
+		"3e-07",
+		"2.5e-05",
 		"0.011",
 		"0.0116",
 		"0.01161",
 		"0.012",
 		"int:0.25",
+		"0.3",
+		"0.30000000000000004",
 		"1.9999",
 		"2",
 		"int:2.5",
 		"10",
 		"1GiB",
+		"1e+16",
+		"9223372036854775807",
+		"9223372036854775808",
+		"10000000000000000000",
+		"18446744073709551615",
+		"1.5e+20",
 		"string:",
 		"string:10",
 		"string:2",
@@ -186,7 +197,7 @@ static void test_fractions_leave_room(void **state)
 
 	for (size_t i = 0; i < 2; i++) {
 		parse(orders[i]);
-		assert_true(key_of("52.516312", key).len < QUERY_KEY_MAX);
+		assert_true(key_of("52.516312", key).len < 64);
 	}
 }
 
