@@ -21,6 +21,7 @@ _Static_assert((int)XOS_EXPECT == (int)WIRE_CTL_TXN_KIND_EXPECT &&
  * @n: how many
  * @stopped: what the caller's function for items has returned
  * @failed: no memory for a result
+ * @cut: a range has ended early
  * @none: for a caller without options
  */
 struct txn_op {
@@ -30,6 +31,7 @@ struct txn_op {
 	size_t n;
 	int stopped;
 	int failed;
+	bool cut;
 	struct xos_txn none;
 };
 
@@ -71,8 +73,14 @@ static int take_result(struct txn_op *c, struct bytes msg)
 	s->version[1] = m.writer;
 	if (m.has_number)
 		s->number = (int64_t)m.number;
-	if (!m.has_value)
+	/* Fewer items than the limit would otherwise look like all. */
+	if (m.has_resume && (!s->limit || m.count < s->limit)) {
+		s->status = -EMSGSIZE;
+		c->cut = true;
+		m.value = m.resume;
+	} else if (!m.has_value) {
 		return 0;
+	}
 	/* One byte more, so that an empty value is not NULL. */
 	s->result = malloc(m.value.len + 1);
 	if (!s->result) {
@@ -109,13 +117,26 @@ static int txn_item(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
+static bool only_reads(const struct txn_op *c)
+{
+	for (const struct xos_step *s = c->steps; s < c->steps + c->n; s++) {
+		if (s->kind != XOS_READ && s->kind != XOS_RANGE && s->kind != XOS_EXPECT)
+			return false;
+	}
+	return true;
+}
+
 static int txn_verdict(const struct xos_op *op, int err)
 {
 	const struct txn_op *c = (const struct txn_op *)op;
 
 	if (err)
 		return err;
-	return c->stopped ? c->stopped : c->failed;
+	/* An error must not hide that changes were committed. */
+	return c->stopped					   ?:
+		       c->failed				   ?:
+		       c->cut && !c->txn->lenient && only_reads(c) ? -EMSGSIZE :
+								     0;
 }
 
 /* All steps as the agent reads them; what the caller's have as results is forgotten. */

@@ -100,4 +100,6 @@ is "$(redis mget c/{put,write,lib-put,http-put} | xargs) $(redis exists c/{del,d
 one_element() { [ "$(ctl 0 key range from '\xffe' to '\xffh' | cut -f2)" = value ]; }
 run_ok "which frees their elements" wait_until 120 one_element
 is "$(redis hget c/hash field)" value "and no others"
+for i in 1 2 3; do head -c 40000 /dev/zero | ctl 0 key put "wide/$i" -; done
+run_fail "libxos does not pass a part of a range off as all of it" lib range wide/ wide0
 done_testing
