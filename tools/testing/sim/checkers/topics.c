@@ -130,8 +130,14 @@ void check_topics(struct sim *s)
 
 	if (!s->pubwork || s->failed)
 		return;
-	while (!s->failed && unsettled(s) && s->now_ns < until)
+	while (!s->failed && (session = unsettled(s)) && s->now_ns < until) {
+		size_t before = session->n;
+
 		sim_run_until(s, s->now_ns + 250 * ENV_MS);
+		/* A slow reader may need longer for the backlog of an outage. */
+		if (session->n > before)
+			until = s->now_ns + SETTLE_NS;
+	}
 	session = s->failed ? NULL : unsettled(s);
 	if (session)
 		sim_fail(s, "topics", "n%02u has not got %llu of topic %u, published at %llu ms",
