@@ -32,7 +32,7 @@ report_portable() { # version, machine
 	reply on "$@" config get topics.messages
 	reply on "$@" config get redis.sentinel-name
 	reply on "$@" -j backup schedule show | jq -c 'del(.machines, .results)'
-	reply on "$@" -j acl show | jq -c '.[] | select(.user != "@client") | [.user, .right, .prefix]'
+	reply on "$@" -j acl show | jq -c '.[] | select(.user != "@client" and .right != "call") | [.user, .right, .prefix]'
 	reply on "$@" key range prefix app/ | cksum
 }
 report() { # version, machine
