@@ -373,6 +373,11 @@ static const char *skip_blanks(const char *text)
 	return text + strspn(text, " \t\r\n;");
 }
 
+static void note_statement()
+{
+	current.unenforced |= !(settings_get() & SETTING_FOREIGN_KEYS);
+}
+
 int statements(const char *text, step_fn step, void *ctx)
 {
 	sqlite3_stmt *stmt;
@@ -382,16 +387,18 @@ int statements(const char *text, step_fn step, void *ctx)
 		current.verb = current.refusal = NULL;
 		current.settings = settings_get();
 		current.is_setting = false;
-		if (sqlite3_prepare_v2(db, text, -1, &stmt, &text))
+		if (sqlite3_prepare_v2(db, text, -1, &stmt, &text)) {
+			note_statement();
 			return failed();
+		}
+		if (stmt && !current.is_setting)
+			note_statement();
 		if (stmt && current.query && (!sqlite3_stmt_readonly(stmt) || *skip_blanks(text)))
 			err = refuse(EROFS, "a query is one statement that changes nothing");
 		else if (stmt && current.verb && !sqlite3_stmt_isexplain(stmt))
 			err = transaction(current.verb[0]);
 		else if (stmt)
 			err = step(stmt, ctx);
-		current.unenforced |= stmt && !current.is_setting &&
-				      !(current.settings & SETTING_FOREIGN_KEYS);
 		sqlite3_finalize(stmt);
 		settings_set(current.settings);
 	}
@@ -465,6 +472,7 @@ static int text_statements(void *text)
 /* VACUUM is atomic by itself, and cannot run in a transaction. */
 int vacuum(void)
 {
+	note_statement();
 	return own("VACUUM");
 }
 

@@ -74,6 +74,8 @@ run_ok "so are schema changes and virtual tables" \
 run_ok "and VACUUM" sql VACUUM
 is "$(sql 'PRAGMA foreign_keys=OFF; BEGIN; PRAGMA foreign_keys; COMMIT') $(sql 'PRAGMA foreign_keys')" "0 1" \
 	"a script turns foreign keys off only for itself"
+ctl 1 vnode call db execute '["PRAGMA foreign_keys=OFF", "DROP TABLE nosuch"]' &>"$d/out"
+is "$(sql 'PRAGMA foreign_keys')" 1 "also one that fails"
 
 holds "all replicas restart from snapshots" restart_from_snapshots
 is "$(rows) $(read_all db query 'PRAGMA user_version') $(read_all db query "SELECT v FROM f('b')")" \
