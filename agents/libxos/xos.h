@@ -171,8 +171,8 @@ enum xos_step_kind {
  * @expect_len: its bytes
  * @to: range: key behind the last, not included
  * @to_len: its bytes; 0 means no upper end
- * @limit: range: items at most, 0 for all. A step reads at most 1024 items or about 64 KiB. If that
- *	ends it early, @status is -EMSGSIZE and @result is the key at which to continue; a
+ * @limit: range: items at most, 0 for all. A step reads at most 1024 items or about 64 KiB. If it
+ *	ends early, for this or another reason, @status is -EMSGSIZE and @result is the key at which to continue; a
  *	transaction that only reads and is not lenient then returns -EMSGSIZE too
  * @number: add: what to add; result: the sum
  * @version: expect: the version; result: that which the key had

@@ -199,7 +199,8 @@ static void skip_undotted(struct dir_task *t, struct bytes key)
 	if (at >= key.len || at - start >= SHARED_MAX)
 		return;
 	/* Further records can have a value such as v12, a number beyond 63 bits, or 1e-05. */
-	if ((!key.data[at] && at > start + 1) || key.data[at] == 'e')
+	if ((key.data[start] <= '9' || key.data[start] == 'v') &&
+	    at > start + (key.data[start] == 'v') && (!key.data[at] || key.data[at] == 'e'))
 		return;
 	memcpy(next, key.data, at);
 	next[at] = key.data[at] <= '.' ? '.' :

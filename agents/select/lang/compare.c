@@ -141,9 +141,11 @@ struct bytes compare_trim_zeros(struct bytes decimal)
 
 bool compare_is_plain(struct bytes text)
 {
+	uint8_t room[COMPARE_EXPANDED_MAX];
 	struct number n;
 
-	return !compare_is_decimal(text) && !compare_is_version(text) && number_parse(text, &n);
+	return !compare_is_decimal(compare_expand(text, room)) && !compare_is_version(text) &&
+	       number_parse(text, &n);
 }
 
 /* Exact for any number of digits. */

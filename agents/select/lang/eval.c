@@ -152,7 +152,10 @@ static enum compare_result fraction_cmp(const struct ratio *left, struct bytes v
 /* Compare the left side with a value; false when they do not fit each other. */
 static bool value_cmp(struct test *t, uint16_t value, int *out)
 {
-	struct bytes text = value_text(t, value);
+	uint8_t room[COMPARE_EXPANDED_MAX];
+	struct bytes text = is_ordered(t->n) && !t->q->node[value].quoted ?
+				    compare_expand(value_text(t, value), room) :
+				    value_text(t, value);
 	const struct compare_value v = { .node = &t->q->node[value],
 					 .text = text,
 					 .ordered = is_ordered(t->n),

@@ -13,6 +13,9 @@
 #include <select/lang/scalar.h>
 #include <select/lang/version.h>
 
+/* Strings of this many digits sort as numbers, because some of them can be stored only as strings. */
+static constexpr size_t LARGE_DIGITS = 19;
+
 static const uint64_t group_key[2] = { 0x78732d73656c6563ULL, 0x742d67726f757000ULL };
 
 void rank_of_query(const struct query *q, struct rank *out)
@@ -123,7 +126,8 @@ static void put_value(struct buf *b, const struct scalar *s, bool descending, ui
 	struct ratio r = s->fraction;
 
 	/* A string such as 9.2 sorts among the numbers. */
-	if (r.den || ((a->type == ATTR_INT || (decimal && (dotted || text.data == room))) &&
+	if (r.den || ((a->type == ATTR_INT ||
+		       (decimal && (dotted || text.data == room || text.len >= LARGE_DIGITS))) &&
 		      ratio_of(a, &r))) {
 		put(b, ATTR_INT);
 		put_number(b, &r, descending, gap);

@@ -154,7 +154,7 @@ run_fail_with 'decimals or versions' "also if the first page has seen a version"
 printf 'dir provide pages %s\n' 'a python=v2' 'b python=v2' 'c python=v10' 'd python=v1.9' 'e python=v2x' | ctl 0 -b - >/dev/null
 is "$(ctl 0 -j dir query pages 'python ~ v* order by python' | jq -r '[.records[].key] | join(" ")')" "e d a b c" "v2 is a version between v1.9 and v10"
 printf 'dir provide pages %s\n' 'f python=3e-07' 'g python=1e-05' 'h python=1e-05' 'i python=0.5' | ctl 0 -b - >/dev/null
-is "$(keys pages 'key in (f, g, h, i) and python < 1 order by python')" "f g h i" "1e-05 is a number"
+is "$(keys pages 'key in (f, g, h, i) and python < 1 order by python'), $(keys pages 'key in (f, g, i) and python > 2e-06 order by python')" "f g h i, g i" "1e-05 is a number"
 matches "$(ctl 0 select 'order by nosuch limit 1' 2>&1)" "has the attribute 'nosuch'" "a limit does not hide that no machine has the sort key"
 
 ctl 0 topic publish t first >/dev/null
