@@ -86,7 +86,7 @@ unconfirmed() { ! recover >"$XOS_TMP/plan" 2>&1 && grep 'must be off' "$XOS_TMP/
 run_ok "it needs a confirmation" wait_until 60 unconfirmed
 matches "$(<"$XOS_TMP/plan")" 'db: acknowledged.*elsewhere: EVERYTHING' "and says what may be lost"
 run_ok "a survivor can save a service" on 2 vnode backup db "$XOS_TMP/db" partial
-run_ok "and a program" on 2 vnode backup cache "$XOS_TMP/cache.backup"
+run_ok "and a program" on 2 vnode backup cache "$XOS_TMP/cache.backup" partial
 
 run_ok "it is killed while it copies" interrupt cp '*vnoded'
 # The first extent gets a log index from the future, as in a replica that is catching up.
