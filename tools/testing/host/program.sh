@@ -130,12 +130,12 @@ kill_node 0
 kill_node 1
 wait_until 60 program_is 2 app '.problem | test("no replica leads")'
 holds "without a majority nothing stays mounted" wait_until 60 volumes_released
-run_ok "the last replica can be backed up" ctl 2 vnode backup app backup
+run_fail_with 'no leader' "the backup of the last replica is incomplete" ctl 2 vnode backup app backup
 grid start 0
 grid start 1
 head -c -1 backup >truncated
 run_fail_with 'not a whole backup' "a truncated backup is refused" ctl 0 vnode restore copy truncated
-run_ok "a whole one verifies" ctl 0 backup verify backup
+run_fail_with 'program app: volume.*no leader' "a whole one is read, and says so too" ctl 0 backup verify backup
 wait_until 120 ctl 0 key put probe 1
 wait_until 60 vnodeds_found 0 4
 holds "and is restored beside the original" ctl 0 vnode restore copy backup listen 2000
