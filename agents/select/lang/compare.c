@@ -51,17 +51,23 @@ static int digit_at(struct bytes t, ptrdiff_t power)
 
 struct bytes compare_expand(struct bytes text, uint8_t out[COMPARE_EXPANDED_MAX])
 {
-	const uint8_t *e = text.len <= COMPARE_EXPANDED_MAX / 4 && text.len ?
-				   memchr(text.data, 'e', text.len) :
-				   nullptr;
+	constexpr size_t TEXT_MAX = 32;
+	constexpr ptrdiff_t EXPONENT_MAX = 324;
+	static_assert(COMPARE_EXPANDED_MAX >= EXPONENT_MAX + TEXT_MAX + 2);
+	const uint8_t *e = text.len <= TEXT_MAX && text.len ? memchr(text.data, 'e', text.len) :
+							      nullptr;
 	struct bytes mantissa = bytes_of(text.data, e ? (size_t)(e - text.data) : 0);
 	size_t at = mantissa.len + 2, len = 0;
 	ptrdiff_t exponent = 0, whole = (ptrdiff_t)compare_point(mantissa);
 
-	if (!compare_is_decimal(mantissa) || text.len != at + 2 ||
+	if (!e || !compare_is_decimal(mantissa) || text.len <= at || text.len > at + 3 ||
 	    skip_digits(text, at) != text.len || (e[1] != '-' && e[1] != '+'))
 		return text;
-	exponent = (e[1] == '-' ? -1 : 1) * ((e[2] - '0') * 10 + e[3] - '0');
+	while (at < text.len)
+		exponent = exponent * 10 + (text.data[at++] - '0');
+	if (exponent > EXPONENT_MAX)
+		return text;
+	exponent = e[1] == '-' ? -exponent : exponent;
 	if (is_negative(text))
 		out[len++] = '-';
 	for (ptrdiff_t power = whole + exponent > 0 ? whole + exponent : 0;

@@ -58,10 +58,10 @@ int compare_versions(const struct attr *a, struct bytes value);
 /* Is the text an optional '-', digits, and optionally a point and any number of digits? */
 bool compare_is_decimal(struct bytes text);
 
-/* A mantissa, and up to 99 zeros before or after it. */
-#define COMPARE_EXPANDED_MAX 160
+/* A mantissa, and the zeros of any double before or after it. */
+#define COMPARE_EXPANDED_MAX 360
 
-/* Write 2.5e-05, whose exponent has a sign and two digits, as a decimal in @out. Other texts stay. */
+/* Write 2.5e-05, whose exponent has a sign, as a decimal in @out. Other texts stay. */
 struct bytes compare_expand(struct bytes text, uint8_t out[COMPARE_EXPANDED_MAX]);
 
 /* Does the text start with 'v' and digits, followed by its end or by a point and a digit? */

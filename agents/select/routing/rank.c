@@ -67,47 +67,88 @@ static void put_bytes(struct buf *b, uint64_t value, uint32_t n)
 		put(b, (uint8_t)(value >> 8 * n));
 }
 
-/* Pairs of digits, without the zeros at the end. The lowest bit says that more follow. */
-static void put_decimals(struct buf *b, uint64_t rest)
+static void invert(struct buf *b, size_t start)
 {
-	rest *= 10;
-	for (uint64_t unit = RATIO_SCALE / 10000; rest; unit /= 100) {
-		uint64_t pair = rest / unit;
-
-		rest %= unit;
-		put(b, (uint8_t)(2 * pair + (rest != 0)));
-	}
+	for (size_t i = start; i < b->len; i++)
+		b->data[i] = (uint8_t)~b->data[i];
 }
 
 /*
  * The whole part and the thousandths, as in the directory's indexes: so 0.5 lies below 12. A number
  * between two thousandths extends the one that sorts before it, with @gap bytes that sort after
- * whatever may follow that one in a key.
+ * whatever may follow that one in a key. Its further decimals follow in pairs, whose lowest bit says
+ * that more come. @milli is rounded down, and @rest has @n digits from 0 to 9.
  */
+static void put_parts(struct buf *b, __int128 milli, const uint8_t *rest, size_t n, bool descending,
+		      uint32_t gap)
+{
+	uint64_t thousandths;
+
+	while (n && !rest[n - 1])
+		n--;
+	milli += n && descending;
+	thousandths = (uint64_t)((milli % 1000 + 1000) % 1000);
+	put_bytes(b, (uint64_t)((milli - thousandths) / 1000) ^ 1ULL << 63, 8);
+	put_bytes(b, thousandths, 2);
+	if (n)
+		put_bytes(b, descending ? 0 : UINT64_MAX, gap);
+	for (size_t i = 0; i < n; i += 2)
+		put(b, (uint8_t)(2 * (10 * rest[i] + (i + 1 < n ? rest[i + 1] : 0)) + (i + 2 < n)));
+}
+
 static void put_number(struct buf *b, const struct ratio *r, bool descending, uint32_t gap)
 {
 	const int64_t step = RATIO_SCALE / 1000;
 	__int128 scaled = r->den == 1 ? r->num * RATIO_SCALE : ratio_scaled(r);
 	uint64_t rest = (uint64_t)((scaled % step + step) % step);
-	__int128 milli = (scaled - rest) / step + (rest && descending);
-	uint64_t thousandths = (uint64_t)((milli % 1000 + 1000) % 1000);
+	__int128 milli = (scaled - rest) / step;
+	uint8_t digits[18];
+	size_t n = 0;
 
-	put_bytes(b, (uint64_t)((milli - thousandths) / 1000) ^ 1ULL << 63, 8);
-	put_bytes(b, thousandths, 2);
-	if (rest) {
-		put_bytes(b, descending ? 0 : UINT64_MAX, gap);
-		put_decimals(b, rest);
-	}
+	for (uint64_t unit = step / 10; rest && unit; rest %= unit, unit /= 10)
+		digits[n++] = (uint8_t)(rest / unit);
+	put_parts(b, milli, digits, n, descending, gap);
 }
 
-/* A number beyond 63 bits, such as a hash, sorts after all others by the count of its digits. */
-static void put_large(struct buf *b, struct bytes digits)
+/* A number beyond 63 bits, such as a hash, sorts beyond all others by the count of its digits. */
+static void put_large(struct buf *b, struct bytes digits, bool negative)
 {
+	size_t start;
+
 	while (digits.data[0] == '0')
 		digits = bytes_of(digits.data + 1, digits.len - 1);
-	put_bytes(b, UINT64_MAX, 8);
-	put_bytes(b, 1000 + compare_point(digits), 2);
+	put_bytes(b, negative ? 0 : UINT64_MAX, 8);
+	put_bytes(b, negative ? 0 : 1000, 2);
+	start = b->len;
+	put_bytes(b, compare_point(digits), 2);
 	put_text(b, compare_trim_zeros(digits));
+	if (negative)
+		invert(b, start);
+}
+
+/* Exact for any number of digits. */
+static void put_decimal(struct buf *b, struct bytes text, bool descending, uint32_t gap)
+{
+	const bool negative = text.data[0] == '-';
+	const struct bytes digits = bytes_of(text.data + negative, text.len - negative);
+	const size_t point = compare_point(digits), end = compare_trim_zeros(digits).len;
+	uint8_t rest[QUERY_KEY_MAX * 2];
+	__int128 milli = 0;
+	size_t n = 0;
+
+	for (size_t i = 0; i < point + 4; i++) {
+		if (i != point)
+			milli = milli * 10 + (i < end ? digits.data[i] - '0' : 0);
+		if (i < point && milli > INT64_MAX) {
+			put_large(b, digits, negative);
+			return;
+		}
+	}
+	/* A negative number lies above the thousandth before it by the complement of its digits. */
+	for (size_t i = point + 4; i < end && n < sizeof(rest); i++)
+		rest[n++] = (uint8_t)(negative ? '9' - digits.data[i] + (i + 1 == end) :
+						 digits.data[i] - '0');
+	put_parts(b, negative ? -milli - (n != 0) : milli, rest, n, descending, gap);
 }
 
 static void put_version(struct buf *b, const struct attr *a)
@@ -125,15 +166,13 @@ static void put_value(struct buf *b, const struct scalar *s, bool descending, ui
 	bool dotted = compare_point(text) < text.len, decimal = compare_is_decimal(text);
 	struct ratio r = s->fraction;
 
-	/* A string such as 9.2 sorts among the numbers. */
-	if (r.den || ((a->type == ATTR_INT ||
-		       (decimal && (dotted || text.data == room || text.len >= LARGE_DIGITS))) &&
-		      ratio_of(a, &r))) {
+	if (r.den || (a->type == ATTR_INT && ratio_of(a, &r))) {
 		put(b, ATTR_INT);
 		put_number(b, &r, descending, gap);
-	} else if (decimal && text.data[0] != '-' && !ratio_of(a, &r)) {
+	} else if (decimal && (dotted || text.data == room || text.len >= LARGE_DIGITS)) {
+		/* A string such as 9.2 sorts among the numbers. */
 		put(b, ATTR_INT);
-		put_large(b, text);
+		put_decimal(b, text, descending, gap);
 	} else if (a->type == ATTR_VERSION || (dotted && compare_is_version(a->text)) ||
 		   (a->type == ATTR_STRING && compare_has_v(a->text))) {
 		put(b, ATTR_VERSION);
@@ -169,8 +208,8 @@ uint32_t rank_key(const struct query *q, const struct attr_set *set, uint64_t ch
 		/* The directory ends a single key with that of the record. */
 		put_value(&b, &s, q->order[i].descending,
 			  q->orders_n == 1 ? QUERY_ORDERS_MAX : q->orders_n - 1 - i);
-		for (size_t k = start; q->order[i].descending && k < b.len; k++)
-			b.data[k] = (uint8_t)~b.data[k];
+		if (q->order[i].descending)
+			invert(&b, start);
 	}
 	be64_store(first, chance);
 	for (uint32_t i = 0; !q->orders_n && i < sizeof(first); i++)

@@ -74,14 +74,21 @@ static void test_keys(void **state)
 {
 	/* In ascending order; what is missing comes last in both directions. */
 	static const char *const values[] = {
+		"-3e+25",
+		"-1e+19",
+		"-9223372036854775808",
 		"-9223372036854775807",
 		"-3",
 		"-0.0116",
 		"-0.011",
 		"-0.0001",
 		"-2.5e-05",
+		"-1e-25",
 		"0",
-		"3e-07",
+		"1e-120",
+		"5e-30",
+		"1e-25",
+		"3e-7",
 		"2.5e-05",
 		"0.011",
 		"0.0116",
