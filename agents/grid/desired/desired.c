@@ -14,6 +14,7 @@
 #include "maintenance.h"
 
 #define FRESH_NS (5 * ENV_SEC)
+#define ORPHANED_NS (30 * ENV_SEC)
 
 /**
  * struct desired - an agent's copy
@@ -22,6 +23,7 @@
  * @machine: the machine's name in xosd
  * @watches: the reconcilers
  * @fresh_until_ns: 0 before the first desired_confirm()
+ * @heard_ns: see desired_heard(); 0 in xosd
  * @saving: version of the last desired_image()
  * @saved: version of the file
  * @count: counters
@@ -32,6 +34,7 @@ struct desired {
 	char machine[DESIRED_MACHINE_MAX];
 	struct cds_list_head watches;
 	uint64_t fresh_until_ns;
+	uint64_t heard_ns;
 	uint64_t saving;
 	uint64_t saved;
 	struct desired_counters count;
@@ -157,6 +160,16 @@ void desired_confirm(struct desired *d)
 	d->fresh_until_ns = env_now(d->host->env) + FRESH_NS;
 	if (!was_fresh)
 		notify(d);
+}
+
+void desired_heard(struct desired *d)
+{
+	d->heard_ns = env_now(d->host->env) | 1;
+}
+
+bool desired_orphaned(const struct desired *d)
+{
+	return d->heard_ns && *d->machine && env_now(d->host->env) > d->heard_ns + ORPHANED_NS;
 }
 
 void desired_set_machine(struct desired *d, const char *machine)

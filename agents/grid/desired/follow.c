@@ -72,6 +72,7 @@ static int apply(struct desired *d, const struct desired_response *r)
 	struct desired_state *s;
 	int err;
 
+	desired_heard(d);
 	desired_set_machine(d, r->machine);
 	level_follow(desired_host(d), r->head.level);
 	if (!r->len) {
@@ -116,6 +117,7 @@ struct desired_follower *desired_follow(struct desired *d, const char *program,
 	f->ask.item = response_item;
 	f->ask.done = response_done;
 	f->ask.ctx = f;
+	desired_heard(d);
 	request_next(f);
 	return f;
 }

@@ -9,6 +9,7 @@
 #include <common/env/level.h>
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/authority.h>
+#include <grid/desired/source.h>
 
 struct users {
 	struct agent *agent;
@@ -95,6 +96,11 @@ bool users_insecure(const struct users *u)
 	return u->agent->config->insecure;
 }
 
+bool users_outdated(const struct users *u)
+{
+	return desired_orphaned(u->agent->desired);
+}
+
 bool users_may_call(void *users, const char *user, struct bytes vnode)
 {
 	const struct users *u = users;
@@ -102,7 +108,7 @@ bool users_may_call(void *users, const char *user, struct bytes vnode)
 	const struct desired_entry *e = user_calls(desired_current(u->agent->desired), user);
 
 	if (e)
-		return calls_allow(e, vnode);
+		return !users_outdated(u) && calls_allow(e, vnode);
 	if (users_insecure(u))
 		return true;
 	/* No xosd has reported a level yet. */

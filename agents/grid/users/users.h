@@ -32,6 +32,9 @@ bool users_deleted(void *users, const char *name);
 /* For &acl_config.insecure. */
 bool users_insecure(const struct users *u);
 
+/* Without its xosd, an agent would not see that a permission is withdrawn, so it honours none. */
+bool users_outdated(const struct users *u);
+
 /* May @user, who is no administrator, call this virtual node? @users is a struct users. */
 bool users_may_call(void *users, const char *user, struct bytes vnode);
 
