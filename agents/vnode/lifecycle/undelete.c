@@ -194,7 +194,7 @@ static void report_no_leader(struct undeletion *u)
 	}
 	snprintf(
 		text, sizeof(text),
-		"too many replicas were erased, so it cannot serve; on %s, run 'xosctl vnode backup %s FILE partial', then 'vnode delete' with 'here', and 'vnode restore'",
+		"too many replicas were erased, so it cannot serve; on %s, run 'xosctl vnode backup %s FILE partial', then 'vnode delete' with 'here', and 'vnode restore' with 'partial'",
 		place, name);
 	undeletion_end(u, -ENODATA, text);
 }

@@ -138,7 +138,7 @@ run_fail_with 'not a whole backup' "a truncated backup is refused" ctl 0 vnode r
 run_fail_with 'program app: volume.*no leader' "a whole one is read, and says so too" ctl 0 backup verify backup
 wait_until 120 ctl 0 key put probe 1
 wait_until 60 vnodeds_found 0 4
-holds "and is restored beside the original" ctl 0 vnode restore copy backup listen 2000
+run_fail_with 'has ended, but it is incomplete' "as does its restore beside the original" ctl 0 vnode restore copy backup listen 2000
 is "$(at 2000 'cksum <big' </dev/null)" "$sum" "with its files"
 
 holds "a deleted program comes back" eval 'ctl 0 vnode delete copy && wait_until 60 ctl 0 vnode undelete copy'

@@ -100,7 +100,7 @@ wait_until 30 lonely
 matches "$("$bin/xosctl" -r "$d/$left/run" vnode backup counter - 2>&1 >"$d/rest"; echo $?)" 'had no leader.*2$' \
 	"the one that is left gives a backup, and says what it is worth"
 run_ok "its replica goes" ctl "$left" vnode delete counter here
-run_ok "and comes back as the only one of a new group" ctl "$left" vnode restore counter - <"$d/rest"
+run_ok "and comes back as the only one of a new group" ctl "$left" vnode restore counter - partial <"$d/rest"
 run_ok "which has a leader" wait_until 30 ready_at "$left" counter
 is "$(ctl "$left" vnode call counter get)" "$final" "nothing is lost"
 is "$(ctl "$left" vnode call counter session "$session" 2 add 1 | cut -d' ' -f2)" $((adds + 2)) \

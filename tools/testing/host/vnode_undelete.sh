@@ -93,7 +93,7 @@ for i in 1 2; do
 done
 wait_until 60 marks 1
 run_fail_with "erased.*backup lone FILE partial" "one replica of three cannot serve" vnode undelete lone
-recover() { vnode backup lone lone.backup partial && vnode delete lone here && vnode restore lone lone.backup; }
+recover() { vnode backup lone lone.backup partial && vnode delete lone here && vnode restore lone lone.backup partial; }
 at=0 holds "the advice works" recover
 holds "and brings the service back" wait_until 60 vnode call lone get
 run_fail_with 'no leader' "its backup is marked as incomplete" ctl 0 backup verify lone.backup

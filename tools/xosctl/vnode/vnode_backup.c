@@ -314,7 +314,7 @@ int vnode_backup_verify(FILE *f, const char *path)
 	return m.alone ? fail(EXIT_REFUSED, "%s: " VNODE_BACKUP_ALONE, path) : EXIT_OK;
 }
 
-int vnode_restore_check_alone(const struct vnode_restore *r, enum vnode_restore_step step)
+int vnode_restore_check_alone(struct vnode_restore *r, enum vnode_restore_step step)
 {
 	if (step == RESTORE_CHECK && r->exists && !r->partial)
 		return fail(EXIT_REFUSED,
@@ -322,7 +322,7 @@ int vnode_restore_check_alone(const struct vnode_restore *r, enum vnode_restore_
 			    "; nothing was changed. The option 'partial' accepts this",
 			    r->path);
 	if (step == RESTORE_CREATE)
-		backup_notice("%s: " VNODE_BACKUP_ALONE, r->path);
+		lack_add(&r->lacks, "%s: " VNODE_BACKUP_ALONE, scratch_text(r->name));
 	return EXIT_OK;
 }
 

@@ -163,7 +163,7 @@ int vnode_resume(struct bytes name);
 #define VNODE_BACKUP_ALONE \
 	"it had no leader, so the backup may lack the latest acknowledged changes"
 
-/* The backup of @r was made without a leader. Refuse it, or say so. */
-int vnode_restore_check_alone(const struct vnode_restore *r, enum vnode_restore_step step);
+/* The backup of @r was made without a leader. Refuse it, or add that to its lacks. */
+int vnode_restore_check_alone(struct vnode_restore *r, enum vnode_restore_step step);
 
 #endif
