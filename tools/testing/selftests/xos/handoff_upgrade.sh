@@ -105,7 +105,7 @@ is "$(upgraded)" "n n2 s1 s2" "the group has one version"
 run_ok "the agents report that the import needs xosd" wait_until 60 grep -q 'until xosd runs' "$XOS_TMP/n.log"
 xosd_start
 holds "with xosd the grid imports the vip" wait_until 120 imported
-changes="ctl n"
+changes="ctl n -w $(slowed 10000)"
 holds "and its member commands move the connections" move_all s1 s2
 kill -USR1 $load
 wait $load
