@@ -153,7 +153,7 @@ static enum compare_result fraction_cmp(const struct ratio *left, struct bytes v
 static bool value_cmp(struct test *t, uint16_t value, int *out)
 {
 	uint8_t room[COMPARE_EXPANDED_MAX];
-	struct bytes text = is_ordered(t->n) && !t->q->node[value].quoted ?
+	struct bytes text = (is_ordered(t->n) || t->fraction.den) && !t->q->node[value].quoted ?
 				    compare_expand(value_text(t, value), room) :
 				    value_text(t, value);
 	const struct compare_value v = { .node = &t->q->node[value],

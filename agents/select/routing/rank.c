@@ -121,7 +121,9 @@ static void put_large(struct buf *b, struct bytes digits, bool negative)
 	put_bytes(b, negative ? 0 : 1000, 2);
 	start = b->len;
 	put_bytes(b, compare_point(digits), 2);
-	put_text(b, compare_trim_zeros(digits));
+	while (digits.data[digits.len - 1] == '0' || digits.data[digits.len - 1] == '.')
+		digits.len--;
+	put_text(b, digits);
 	if (negative)
 		invert(b, start);
 }
