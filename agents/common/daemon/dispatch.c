@@ -180,9 +180,10 @@ static void check_call(struct dispatcher *d, struct control_client *client,
 		dispatch_admit(d, client, row, msg);
 		return;
 	}
-	snprintf(text, sizeof(text),
-		 "user %s may only call the virtual nodes that 'xosctl user show' lists for it",
-		 user);
+	snprintf(
+		text, sizeof(text),
+		"user %s may only call the virtual nodes that 'xosctl user show' lists for it, and only while xosd responds",
+		user);
 	ratelimit_refused(&d->refusals, d->env, "audit: request", text);
 	control_done(client, control_number(msg), -EACCES, "%s", text);
 }

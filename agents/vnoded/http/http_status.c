@@ -9,6 +9,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <common/net/pages.h>
+#include <grid/users/users.h>
 
 /* With "?vnode=NAME", the outage of another virtual node does not count. */
 static const char *failure_of(struct vnoded *d, struct bytes query)
@@ -23,6 +24,8 @@ static const char *failure_of(struct vnoded *d, struct bytes query)
 	    (problem && problem != health_get(HEALTH_vnode_failing)))
 		return problem ? problem->text : NULL;
 	r = replica_by_name(d, bytes_of(query.data + key.len, query.len - key.len));
+	if (r && !r->program && !users_insecure(d->agent.users) && users_outdated(d->agent.users))
+		return "xosd does not respond, so the calls of users are refused";
 	return r ? replica_outage(r) : "no replica of that virtual node is here";
 }
 

@@ -136,6 +136,7 @@ wait_until 60 calls 200
 kill -STOP "$(<"$g/0/pid")"
 run_ok "without xosd, which would bring a withdrawal, a permission to call ends" wait_until 90 calls 503
 is "$(http root 11400 12400 sum/get)" 200 "but an administrator still calls"
+is "$(http root 11400 12400 'healthz?vnode=sum')" 503 "and a load balancer is told"
 kill -CONT "$(<"$g/0/pid")"
 run_ok "it returns with xosd" wait_until 60 calls 200
 
