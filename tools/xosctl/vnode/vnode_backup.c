@@ -321,7 +321,10 @@ int vnode_restore_check_alone(struct vnode_restore *r, enum vnode_restore_step s
 			    "%s: " VNODE_BACKUP_ALONE
 			    "; nothing was changed. The option 'partial' accepts this",
 			    r->path);
-	if (step == RESTORE_CREATE)
+	/* A rebuild runs unattended, and has nothing better to restore. */
+	if (step == RESTORE_CREATE && r->purpose == RESTORE_GRID)
+		backup_notice("%s: " VNODE_BACKUP_ALONE, scratch_text(r->name));
+	else if (step == RESTORE_CREATE)
 		lack_add(&r->lacks, "%s: " VNODE_BACKUP_ALONE, scratch_text(r->name));
 	return EXIT_OK;
 }
