@@ -37,8 +37,8 @@ run_fail "some keys are unavailable" has_all "$via"
 
 # The command dies when it first waits: for the revocations, or for the new owners.
 for _ in 1 2 3 4; do
-	HOME=$g/$via XOS_RUN_DIR=$g/$via/run strace -o trace -e inject=clock_nanosleep:signal=KILL \
-		xosctl -y recover ranges </dev/null >out 2>&1
+	HOME=$g/$via XOS_RUN_DIR=$g/$via/run strace -o "$XOS_TMP/trace" -e inject=clock_nanosleep:signal=KILL \
+		xosctl -y recover ranges </dev/null >"$XOS_TMP/out" 2>&1
 	wait_until 20 has_all "${left[1]}" >/dev/null && break
 done 2>/dev/null
 run_ok "an interrupted repair brings every key back" wait_until 60 has_all "${left[1]}"
