@@ -62,19 +62,49 @@ static int size_check(struct api_request *r, const struct wire_set *set, struct 
 		elements, values);
 }
 
-static int expect_steps_check(struct api_request *r)
+/* A condition that a step ignores, or an operand that it lacks, would change the wrong data. */
+static int step_check(struct api_request *r, const struct wire_ctl_txn_step *s, uint32_t number)
 {
-	const struct wire_ctl_txn *txn = r->m;
+	const bool add = s->kind == WIRE_CTL_TXN_KIND_ADD, ack = s->kind == WIRE_CTL_TXN_KIND_ACK;
+	const bool range = s->kind == WIRE_CTL_TXN_KIND_RANGE;
+	const bool expect = s->kind == WIRE_CTL_TXN_KIND_EXPECT;
+	const bool valued = !add && !range && !expect && s->kind != WIRE_CTL_TXN_KIND_READ &&
+			    s->kind != WIRE_CTL_TXN_KIND_DELETE;
+	const struct {
+		const char *name;
+		bool given, used, required;
+	} members[] = {
+		{ ack				       ? "group" :
+		  s->kind == WIRE_CTL_TXN_KIND_PUBLISH ? "message" :
+							 "value",
+		  s->has_value, valued, valued },
+		{ "number", s->has_number, add || ack, add || ack },
+		{ "expect", s->has_expect, s->kind == WIRE_CTL_TXN_KIND_TEST_SET, false },
+		{ "to", s->has_to, range, false },
+		{ "limit", s->has_limit, range, false },
+		{ "counter", s->has_counter, expect, false },
+		{ "writer", s->has_writer, expect, expect && s->counter },
+	};
 
-	for (uint32_t i = 0; r->type == &wire_ctl_txn_msg && i < txn->steps.n; i++) {
-		const struct wire_ctl_txn_step *s = &txn->steps.v[i];
-
-		if (s->kind == WIRE_CTL_TXN_KIND_EXPECT && s->counter && !s->has_writer)
-			return api_fail(
-				r, -EINVAL,
-				"'writer' is missing; 'expect' needs both 'counter' and 'writer' of the read");
+	for (size_t i = 0; i < sizeof(members) / sizeof(*members); i++) {
+		if (members[i].given && !members[i].used)
+			return api_fail(r, -EINVAL, "step %u: its kind takes no '%s'", number,
+					members[i].name);
+		if (!members[i].given && members[i].required)
+			return api_fail(r, -EINVAL, "step %u: '%s' is missing", number,
+					members[i].name);
 	}
 	return 0;
+}
+
+static int steps_check(struct api_request *r)
+{
+	const struct wire_ctl_txn *txn = r->m;
+	int err = 0;
+
+	for (uint32_t i = 0; r->type == &wire_ctl_txn_msg && i < txn->steps.n && !err; i++)
+		err = step_check(r, &txn->steps.v[i], i + 1);
+	return err;
 }
 
 int api_body_parse(struct api_request *r, const struct api_route *route, struct bytes text)
@@ -95,7 +125,7 @@ int api_body_parse(struct api_request *r, const struct api_route *route, struct 
 	err = json_is_object(body) ? api_from_json(r, route, body) :
 				     api_fail(r, -EINVAL, "the body must be a JSON object");
 	json_decref(body);
-	return err ?: expect_steps_check(r);
+	return err ?: steps_check(r);
 }
 
 /* Move the first of *@messages to *@msg. Return: its item, or NULL at the end. */

@@ -220,15 +220,28 @@ def permissions():
         *[(f"directory/{name}", body) for name in ("provide", "withdraw") for body in (
             {"space": "closed", "key": "k"}, {"space": "open", "key": "k", "owner": "bob"})]]
     for kind in SPEC["components"]["schemas"]["TxnStep"]["properties"]["kind"]["enum"]:
-        steps = [{"kind": "read", "key": "a/1"}, {"kind": kind, "key": "b"}]
+        steps = [{"kind": "read", "key": "a/1"}, {"kind": kind, "key": "b", **operands(kind)}]
         denied.append(("txn/run", {"steps": steps}))
     for operation, body in denied:
         c.fails(403, "", operation, **body)
     root.ok("txn/run", id=f"id{N}", steps=[{"kind": "write", "key": "b", "value": ""}])
+    for step in ({"kind": "write", "value": "v", "expect": "other"},
+                 {"kind": "write", "value": "v", "counter": 1, "writer": "1"},
+                 {"kind": "delete", "expect": "other"}, {"kind": "delete", "to": "c"},
+                 {"kind": "add", "value": "5"}):
+        root.fails(400, "takes no", "txn/run", steps=[{"key": "b", **step}])
+    for kind in "write", "add":
+        root.fails(400, "is missing", "txn/run", steps=[{"kind": kind, "key": "b"}])
     c.fails(404, "ENOENT", "txn/outcome", id=f"id{N}")
     c.fails(400, "unknown member", "directory/query", space="closed", user="bob")
     root.fails(400, "unknown member", "keys/range", system=True)
     Client("anonymous").fails(403, "certificate", "select", query="")
+
+
+def operands(kind):
+    number = {"number": 1} if kind in ("add", "ack") else {}
+    valued = kind in ("write", "test-set", "append", "remove", "publish", "ack")
+    return {**number, "value": "v"} if valued else number
 
 
 def internal_keys():
@@ -246,7 +259,7 @@ def internal_keys():
         c.fails(403, "reserved", "keys/put", **key, value="")
         c.fails(403, "reserved", "keys/delete", **key)
         for kind in "read", "expect", "write", "delete", "test-set", "add", "append", "remove":
-            c.fails(403, "reserved", "txn/run", steps=[{"kind": kind, **key}])
+            c.fails(403, "reserved", "txn/run", steps=[{"kind": kind, **key, **operands(kind)}])
     c.fails(403, "reserved", "keys/range", **raw(record, "from"))
     c.ok("keys/put", key="z", value="last")
     for end in {}, raw(b"\xff\xff", "to"):
