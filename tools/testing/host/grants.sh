@@ -131,13 +131,13 @@ is "$(redis default get card) $(redis dashboard get card) $(api default keys/get
 	'NOAUTH NOPERM 403' "only to those who know it"
 
 ctl 0 acl add dashboard call sum
-calls() { [ "$(http dashboard 11400 12400 sum/get)" = "$1" ]; }
-wait_until 60 calls 200
+responds() { [ "$(http dashboard 11400 12400 sum/get)" = "$1" ]; }
+wait_until 60 responds 200
 kill -STOP "$(<"$g/0/pid")"
-run_ok "without xosd, which would bring a withdrawal, a permission to call ends" wait_until 90 calls 503
+run_ok "without xosd, which would bring a withdrawal, a permission to call ends" wait_until 90 responds 503
 is "$(http root 11400 12400 sum/get)" 200 "but an administrator still calls"
 is "$(http root 11400 12400 'healthz?vnode=sum')" 503 "and a load balancer is told"
 kill -CONT "$(<"$g/0/pid")"
-run_ok "it returns with xosd" wait_until 60 calls 200
+run_ok "it returns with xosd" wait_until 60 responds 200
 
 done_testing
