@@ -21,14 +21,14 @@ keys() { # node, arguments of dir
 # The keys that a full scan and an index return.
 found() { echo "$(keys "$1" query svc), $(keys "$1" query svc 'port >= 8000')"; }
 
-stopped() { flock -n "$g/$1/data/lock" true; } # node
+# This fails until the old process has ended, which is after it has released its lock.
+restarts() { grid start "$1"; } # node
 roll() { # signal
 	local i
 
 	for i in 0 1 2; do
 		kill "-$1" "$(<"$g/$i/pid")"
-		wait_until 60 stopped $i || bail "node $i does not stop"
-		grid start $i >/dev/null
+		wait_until 60 restarts $i || bail "node $i does not start again"
 		wait_until 60 ready $i || bail "node $i does not return"
 	done
 }
