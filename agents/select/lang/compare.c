@@ -237,11 +237,6 @@ static enum compare_result int_cmp(const struct attr *a, const struct compare_va
 	bool untyped = a->text.len != 0, fits = units_fit(a->unit, v->node);
 	char digits[48];
 
-	/* "3.10" and "007" in quotes mean these spellings, not 3.1 and 7. */
-	if (untyped && !v->ordered && v->node->quoted && compare_is_decimal(a->text)) {
-		*out = bytes_cmp(a->text, v->text);
-		return COMPARE_OK;
-	}
 	if (untyped && (v->versions || (v->ordered && !v->node->numeric)) && digits_cmp(a, v, out))
 		return COMPARE_OK;
 	if (fits) {
@@ -274,6 +269,13 @@ static enum compare_result bool_cmp(const struct attr *a, const struct compare_v
 
 enum compare_result compare_attr(const struct attr *a, const struct compare_value *v, int *out)
 {
+	bool inferred = (a->type == ATTR_INT || a->type == ATTR_BOOL) && a->text.len;
+
+	/* "007", "1m" and "NO" in quotes mean these spellings, not 7, 1 MiB and false. */
+	if (inferred && v->node->quoted && !v->ordered) {
+		*out = bytes_cmp(a->text, v->text);
+		return COMPARE_OK;
+	}
 	switch (a->type) {
 	case ATTR_INT:
 		return int_cmp(a, v, out);

@@ -18,12 +18,25 @@ static struct attr_set set;
 static int machine(void **state)
 {
 	static const char *const attrs[][2] = {
-		{ "memory", "int:256GiB" },  { "cores", "int:16" },  { "clock", "int:2.2GHz" },
-		{ "link", "int:25Gbit/s" },  { "arch", "x86_64" },   { "os", "debian" },
-		{ "cpu", "Intel Xeon(R)" },  { "cuda", "9.2" },	     { "python", "3.10" },
-		{ "country", "NO" },	     { "commit", "1234d" },  { "id", "007" },
-		{ "cpu-flags", "sse avx2" }, { "machine", "node7" }, { "gcc", "12.2.0" },
+		{ "memory", "int:256GiB" },
+		{ "cores", "int:16" },
+		{ "clock", "int:2.2GHz" },
+		{ "link", "int:25Gbit/s" },
+		{ "arch", "x86_64" },
+		{ "os", "debian" },
+		{ "cpu", "Intel Xeon(R)" },
+		{ "cuda", "9.2" },
+		{ "python", "3.10" },
+		{ "country", "NO" },
+		{ "commit", "1234d" },
+		{ "id", "007" },
+		{ "cpu-flags", "sse avx2" },
+		{ "machine", "node7" },
+		{ "gcc", "12.2.0" },
 		{ "ram", "1.5TiB" },
+		{ "spot", "false" },
+		{ "block", "1M" },
+		{ "bay", "3B" },
 	};
 	struct attr a;
 
@@ -65,6 +78,9 @@ static void test_understood(void **state)
 		"version(python) > 3.9 and number(python) < 3.9 and python != 3.1",
 		"country == NO and country in (SE, NO) and commit starts with 12",
 		"id == 7 and id == \"007\" and id != \"7\" and id ~ 00*",
+		"country == \"NO\" and spot != \"NO\" and spot == \"false\" and spot == NO",
+		"block == \"1M\" and block != \"1MiB\" and block == 1MiB",
+		"bay == \"3B\" and bay not in (\"3\", \"4\") and bay > \"2B\"",
 		"cpu-flags not contains neon and not has tape",
 		"memory > 0 and memory >= 8000000000 and gcc != 12.20 and python != 3",
 	};
@@ -97,6 +113,7 @@ static void test_complaints(void **state)
 		{ "order by 2 * cores / os", "column 14: ", "cannot be computed" },
 		{ "os > 5", "column 1: ", "different types" },
 		{ "os == Debian", "column 1: ", "letter case" },
+		{ "block == \"1m\"", "column 1: ", "letter case" },
 		{ "os == deb*", "column 1: ", "do not expand patterns" },
 		{ "cpu not contains Xeon", "column 1: ", "whole words" },
 		{ "python >= 3.9", "column 1: ", "version(python)" },
