@@ -106,10 +106,10 @@ static uint16_t flags_of(const struct query *q, const struct subject *s, const s
 
 /**
  * enum form - what a sort key with a point looks like; part of the wire format
- * @FORM_ONE: ambiguous, with one digit after the point
+ * @FORM_ONE: a decimal or a version, with one digit after the point
  * @FORM_TWO: with two
  * @FORM_THREE: with three
- * @FORM_DECIMAL: such as 1.05 or 47.3769, which shows that the ambiguous ones are decimals too
+ * @FORM_DECIMAL: such as 47.3769 or 1e-05, which shows that the three above are decimals too
  * @FORM_VERSION: a version, which sorts apart from the others
  * @FORMS: their number, or none of them
  */
@@ -120,7 +120,7 @@ static_assert(QUERY_ORDERS_MAX * FORMS <= NOTES_MAX);
 static enum form form_of(const struct attr *a)
 {
 	uint8_t room[COMPARE_EXPANDED_MAX];
-	size_t point = compare_point(a->text);
+	size_t point = compare_point(a->text), digits;
 
 	if (a->type == ATTR_VERSION)
 		return FORM_VERSION;
@@ -128,12 +128,14 @@ static enum form form_of(const struct attr *a)
 		return FORM_DECIMAL;
 	if (point == a->text.len || !compare_is_version(a->text) || compare_is_quantity(a->name))
 		return FORMS;
-	if (compare_is_ambiguous(a->name, a->text))
-		return FORM_ONE + (a->text.len - point - 2);
 	if (!compare_is_decimal(a->text))
 		return a->type == ATTR_STRING ? FORM_VERSION : FORMS;
 	/* 0.9 may be the version before 1.0. */
-	return a->text.data[0] == '0' ? FORMS : FORM_DECIMAL;
+	if (a->text.data[0] == '0')
+		return FORMS;
+	/* A zero after the point proves nothing: 470.05 is a driver's version, as 535.104 is. */
+	digits = a->text.len - point - 1;
+	return digits <= NUMBER_FRACTION_MAX ? FORM_ONE + (digits - 1) : FORM_DECIMAL;
 }
 
 static void take_ranking(struct query_notes *notes, const struct query *q,

@@ -241,7 +241,9 @@ static void test_ambiguous_order(void **state)
 	assert_false(is_ambiguous("22.04 24.04 24.10", "order by a"));
 	assert_false(is_ambiguous("9.2 12.4 13", "order by a"));
 	assert_false(is_ambiguous("0.5 0.25", "order by a"));
-	assert_false(is_ambiguous("9.5 9.25 9.05", "order by a"));
+	assert_true(is_ambiguous("470.05 535.86 535.104", "order by a desc limit 1"));
+	assert_false(is_ambiguous("470.05 535.86", "order by a"));
+	assert_false(is_ambiguous("9.5 9.25 9.0625", "order by a"));
 	assert_true(is_ambiguous("3.9 3.12 3.100", "order by a"));
 	assert_false(is_ambiguous("47.120 47.125 47.500", "order by a"));
 	assert_false(is_ambiguous("v1.9 v1.10 v1.28.1", "order by a"));
