@@ -27,6 +27,7 @@ void record_attrs(const struct wire_dir_record *m, struct attr_set *set)
 	struct attr a = { .name = bytes_str("key"), .type = ATTR_STRING, .text = m->key }, own;
 
 	dir_record_attrs(m, set);
+	/* Releases before 0.5.0 accepted an attribute of this name, and indexed its value. */
 	if (!attr_set_get(set, a.name, &own))
 		(void)attr_set_put(set, &a);
 }

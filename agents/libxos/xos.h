@@ -430,7 +430,7 @@ struct xos_dir_answer {
  * @space: namespace
  * @key: key
  * @key_len: its bytes, at most 128
- * @attrs: attributes
+ * @attrs: attributes, with distinct names other than "key"
  * @n: how many, at most XOS_DIR_ATTRS_MAX
  * @options: options and result; NULL for none
  *

@@ -157,8 +157,9 @@ static void changed(struct directory_op *op)
 	request_end(&r->req, op->status, text);
 }
 
-/* Attributes as configuration writes them. Return: NULL, or what is wrong with them. */
-static const char *take_attrs(const struct wire_ctl_shown_list *list, struct attr_set *set)
+/* Attributes as configuration writes them. Return: NULL, or what is wrong, perhaps in @text. */
+static const char *take_attrs(const struct wire_ctl_shown_list *list, struct attr_set *set,
+			      char text[CONTROL_TEXT_MAX])
 {
 	struct wire_ctl_shown in;
 	struct attr a;
@@ -167,7 +168,10 @@ static const char *take_attrs(const struct wire_ctl_shown_list *list, struct att
 	attr_set_init(set);
 	while (wire_ctl_shown_list_next(list, &pos, &in)) {
 		int err = dir_attr_parse(in.name, in.value, &a);
+		uint32_t before = set->n;
 
+		if (attr_word_eq(in.name, "key"))
+			return "the attribute name 'key' is reserved for the record's key; choose another name";
 		if (!err && a.text.len > DIR_VALUE_MAX)
 			err = -EMSGSIZE;
 		err = err ? err : attr_set_put(set, &a);
@@ -175,6 +179,13 @@ static const char *take_attrs(const struct wire_ctl_shown_list *list, struct att
 			return err == -EINVAL	? "an attribute has a bad name or value" :
 			       err == -EMSGSIZE ? "a value is too long" :
 						  "there are too many attributes";
+		if (set->n == before) {
+			(void)snprintf(
+				text, CONTROL_TEXT_MAX,
+				"attribute '%.*s' is given more than once; join its values with commas, and query them with 'contains'",
+				(int)in.name.len, (const char *)in.name.data);
+			return text;
+		}
 	}
 	return NULL;
 }
@@ -222,8 +233,8 @@ static bool must_be_listed(const struct request *req, struct bytes space)
 /* @m borrows from the request's copy of the message. */
 static void update(struct dir_request *r, const struct wire_dctl_update *m)
 {
-	const char *wrong = take_attrs(&m->attrs, &r->attrs);
 	char text[CONTROL_TEXT_MAX];
+	const char *wrong = take_attrs(&m->attrs, &r->attrs, text);
 	int err;
 
 	if (!wrong && m->has_ttl_ms && (m->ttl_ms < DIR_TTL_MIN_MS || m->ttl_ms > DIR_TTL_MAX_MS))

@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 33
+plan 35
 
 grid_built
 
@@ -33,6 +33,8 @@ is "$(ctl 4 -j dir namespace | jq -r '[.[].name] | join(" ")')" "jobs soft nodes
 run_fail "a name is taken once" ctl 2 dir namespace add soft
 matches "$(ctl 2 dir namespace add slow backend tape 2>&1)" "invalid namespace" "there is no backend 'tape'"
 matches "$(ctl 2 dir provide nowhere k a=1 2>&1)" "there is no such namespace" "nothing is provided nowhere"
+run_fail_with "'Port' is given more than once" "an attribute has one value" ctl 0 dir provide jobs k port=80 Port=443
+run_fail_with "'key' is reserved" "and does not hide the record's key" ctl 0 dir provide jobs k KEY=other
 
 # Both backends do the same.
 seen() { test "$(keys "$1" "$2" 2>/dev/null)" = "$3"; }
