@@ -9,6 +9,7 @@
 #include <directory/index.h>
 #include <directory/kad/own.h>
 #include <directory/kad/pht.h>
+#include <directory/kad/saved.h>
 #include <directory/ring/ordered.h>
 #include <select/routing/rank.h>
 #include <kv/runner/retry.h>
@@ -71,6 +72,8 @@ void dir_map_clear(struct dir_map *map);
 /* Bytes of records in one answer. */
 #define HELD_ANSWER_MAX (64 * 1024)
 
+/* Notify the members that this node has started without records, so that they send theirs again. */
+void held_announce(void *ctx);
 void held_store(struct directory *d, const struct env_peer *from, struct bytes msg);
 void held_ask(struct directory *d, const struct env_peer *from, struct bytes msg);
 
@@ -142,6 +145,8 @@ struct dir_search {
 /* Run a query, or look for the record that a withdrawal does not know. */
 void search_start(struct dir_task *t);
 void search_stop(struct dir_task *t);
+/* Soon after a start, the routing table may not lead to the holders: let a lookup try the members. */
+void search_add_members(const struct directory *d, struct kad_look *look);
 
 /**
  * struct dir_change - a provide or withdraw operation with backend kad (own.c)
@@ -150,6 +155,7 @@ void search_stop(struct dir_task *t);
  * @part: bucket of its record
  * @stamp: entries with at least this stamp are its own
  * @pending: of these, how many are not settled
+ * @saved: it is durable when this many writes of struct saved are
  * @status: first failure
  */
 struct dir_change {
@@ -158,6 +164,7 @@ struct dir_change {
 	uint64_t part;
 	uint64_t stamp;
 	uint32_t pending;
+	uint64_t saved;
 	int status;
 };
 
@@ -567,6 +574,8 @@ struct dir_names {
 
 /* Call task_ready() when the namespaces are known; perhaps at once. */
 void names_want(struct directory *d, struct dir_task *t);
+/* Have they been read since the start? If not, a read begins. */
+bool names_are_known(struct directory *d);
 /* Records on kad with a lower version belong to a deleted namespace of this name. */
 uint64_t names_cutoff(const struct directory *d, struct bytes space);
 
@@ -587,6 +596,9 @@ uint64_t names_cutoff(const struct directory *d, struct bytes space);
  * @found_pool: memory of what is found
  * @held: records kept for others
  * @own: records provided with backend kad
+ * @saved: their copies on disk
+ * @announce: announces the restart to the members
+ * @announced: times that it has
  * @task: operations; the last one is the directory's own
  * @last_stamp: last result of task_stamp()
  * @clean: next time to remove expired records
@@ -620,6 +632,9 @@ struct directory {
 	struct pool found_pool;
 	struct table held;
 	struct own own;
+	struct saved saved;
+	struct env_timer announce;
+	uint32_t announced;
 	struct dir_task task[DIRECTORY_OPS_MAX + 1];
 	uint64_t last_stamp;
 	struct env_timer clean;

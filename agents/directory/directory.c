@@ -69,6 +69,9 @@ void directory_run(struct directory *d)
 {
 	d->joined_ns = env_now(d->env) + d->cfg.cycle_ns;
 	kad_run(&d->kad);
+	saved_run(d);
+	d->announce = (struct env_timer){ .fire = held_announce, .ctx = d };
+	held_announce(d);
 	clean_run(d);
 }
 

@@ -99,7 +99,8 @@ struct directory_item {
  * @read_only: @user may write only to namespaces that list it as a writer
  * @owner: provide, withdraw: the record belongs to this user; empty: to this node
  * @permanent: provide: the record does not expire
- * @unattended: provide: nobody reads the status, so a refused record is offered again
+ * @unattended: provide: nobody reads the status, so a refused record is offered again.
+ *	The caller repeats it periodically, so it is not saved to disk
  * @conditional: provide, withdraw: only if the record has @if_version
  * @if_version: 0: only if no provider has a record with this key
  * @after: query: continue after this @cursor of an earlier result
@@ -192,6 +193,7 @@ struct directory_op {
  * struct directory_config - what the directory is told at start
  * @dht: reads of the key store; NULL: there is none, and only the namespace "nodes"
  * @txns: its transactions; NULL with @dht
+ * @store: keeps the records that this node provides with backend kad; NULL: a restart loses them
  * @held_max: records of one namespace kept for others, 0: 1024
  * @own_max: records of one namespace with backend kad that this node provides, 0: 128
  * @page_max: records in one page of a result, 0: DIRECTORY_FOUND_MAX
@@ -211,6 +213,7 @@ struct directory_op {
 struct directory_config {
 	struct dht *dht;
 	struct txns *txns;
+	struct store *store;
 	uint32_t held_max;
 	uint32_t own_max;
 	uint32_t page_max;
@@ -246,6 +249,10 @@ struct directory_config {
 	  "Publications of this node's own records to other nodes.");                           \
 	X(unplaced, "directory_unplaced",                                                       \
 	  "Publications of this node's own records that no node accepted.");                    \
+	X(unsaved, "directory_unsaved",                                                         \
+	  "Changes of this node's own records that could not be written to its disk.");         \
+	X(restored, "directory_restored",                                                       \
+	  "Records that this node provided again from its disk after a restart.");              \
 	X(cleaned, "directory_cleaned", "Expired records removed from the key store.");         \
 	X(migrated, "directory_migrated", "Records of release 0.1.0 that were converted.");     \
 	X(crowded, "directory_crowded",                                                         \

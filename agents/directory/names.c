@@ -160,6 +160,14 @@ static void read_start(struct directory *d)
 		tell_all(d, n->known ? 0 : err);
 }
 
+bool names_are_known(struct directory *d)
+{
+	if (!d->cfg.dht || d->names.known)
+		return true;
+	read_start(d);
+	return false;
+}
+
 void names_want(struct directory *d, struct dir_task *t)
 {
 	if (!is_fresh(d, t->op->space)) {

@@ -214,6 +214,21 @@ static int check_allowed(struct dir_task *t)
 	return time_status(t);
 }
 
+static void kad_start(void *ctx)
+{
+	struct dir_task *t = ctx;
+	int err = 0;
+
+	if (saved_is_restoring(t->d))
+		task_retry(t, kad_start);
+	else if (t->op->kind == DIRECTORY_QUERY || must_look(t))
+		search_start(t);
+	else
+		err = own_change(t);
+	if (err)
+		task_end(t, err);
+}
+
 void task_ready(struct dir_task *t, int status)
 {
 	const struct dir_space *s = dir_spaces_find(&t->d->names.all, t->op->space);
@@ -241,12 +256,8 @@ void task_ready(struct dir_task *t, int status)
 		ring_dir_query(t);
 	else if (s->backend == DIR_RING)
 		ring_dir_change(t);
-	else if (kind == DIRECTORY_QUERY || must_look(t))
-		search_start(t);
 	else
-		err = own_change(t);
-	if (err)
-		task_end(t, err);
+		kad_start(t);
 }
 
 /* --- clients ----------------------------------------------------------------------------- */

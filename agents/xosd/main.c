@@ -424,6 +424,7 @@ static void setup_directory(struct xosd *x)
 	x->directory_config.sign = sign_record;
 	x->directory_config.verify = verify_record;
 	x->directory_config.rtts = ring_rtts(node_ring(x->node));
+	x->directory_config.store = store_disk_store(x->agent.disk);
 	x->directory_config.dht = node_dht(x->node);
 	x->directory_config.txns = node_txns(x->node);
 	x->directory = directory_init(&x->arena, env_uv_env(x->agent.env),

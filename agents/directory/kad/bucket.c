@@ -118,6 +118,20 @@ void bucket_holder_failed(struct own_bucket *b, uint32_t slot)
 	due_by(b, 0);
 }
 
+void bucket_holder_started(struct directory *d, const struct xos_id *id, uint64_t incarnation)
+{
+	struct tree_node *root = d->own.by_id;
+
+	for (struct tree_node *n = tree_first(root); n; n = tree_next(root, n)) {
+		struct own_bucket *b = caa_container_of(n, struct own_bucket, by_id);
+
+		for (const struct own_holder *h = b->holder; h < b->holder + OWN_HOLDERS_MAX; h++) {
+			if (h->used && xos_id_eq(&h->peer.id, id) && h->incarnation != incarnation)
+				due_by(b, 0);
+		}
+	}
+}
+
 void bucket_retry(struct own_bucket *b)
 {
 	b->incomplete = true;
@@ -304,6 +318,8 @@ static bool look_start(struct own_bucket *b)
 		if (h->used && !h->drop)
 			kad_look_add(b->look, &h->peer, 0);
 	}
+	if (d->saved.starting && env_now(d->env) < d->joined_ns)
+		search_add_members(d, b->look);
 	kad_look_start(b->look);
 	return true;
 }

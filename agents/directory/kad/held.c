@@ -9,6 +9,9 @@
 #define DROPPED_NS (30 * ENV_SEC)
 /* Work for one reply: a record that is evaluated counts 16, one of another part 1. */
 #define PAGE_WORK  (16 * 2048)
+/* A start is announced this many times, at doubling intervals, because datagrams may be lost. */
+#define ANNOUNCEMENTS 5
+#define ANNOUNCE_NS   (250 * ENV_MS)
 
 static void expire(struct directory *d)
 {
@@ -157,6 +160,25 @@ static void answer(struct directory *d, const struct env_peer *to, const struct 
 			    buf_bytes(&b));
 }
 
+void held_announce(void *ctx)
+{
+	struct directory *d = ctx;
+	const struct wire_dir_ask m = { .started = d->incarnation, .has_started = true };
+	struct buf b = buf_of(d->out, sizeof(d->out));
+	struct env_peer peer;
+	uint32_t pos = 0;
+
+	if (!d->cfg.next_member)
+		return;
+	xassert(!wire_dir_ask_encode(&m, &b));
+	while (d->cfg.next_member(d->cfg.ctx, &pos, &peer)) {
+		if (!xos_id_eq(&peer.id, &d->kad.self.id))
+			(void)env_send_peer(d->env, &peer, ENV_DGRAM, buf_bytes(&b));
+	}
+	if (++d->announced < ANNOUNCEMENTS)
+		env_timer_set(d->env, &d->announce, ANNOUNCE_NS << (d->announced - 1));
+}
+
 void held_store(struct directory *d, const struct env_peer *from, struct bytes msg)
 {
 	struct wire_dir_answer a = { .ask_id = 0 };
@@ -268,6 +290,10 @@ void held_ask(struct directory *d, const struct env_peer *from, struct bytes msg
 
 	if (wire_dir_ask_decode(msg, &m) || (m.has_space && !find_held(d, &m, &a, &notes))) {
 		d->count.malformed++;
+		return;
+	}
+	if (m.has_started) {
+		bucket_holder_started(d, &from->id, m.started);
 		return;
 	}
 	a.ask_id = m.ask_id;

@@ -75,10 +75,12 @@ void own_settled(struct own_bucket *b, struct table_entry *e, bool refused)
 		t->op->holders = holders;
 	if (!holders)
 		fail_task(b->d, e->by_id.minor, refused ? -EDQUOT : -EHOSTUNREACH);
-	if (refused && e->first && e->awaited)
+	if (refused && e->first && e->awaited) {
+		(void)saved_write(b->d, e->by_id.minor, bytes_of(nullptr, 0));
 		table_del(table, e);
-	else if (e->gone)
+	} else if (e->gone) {
 		table_bury(table, e);
+	}
 }
 
 static void end_tasks(struct directory *d)
@@ -86,7 +88,7 @@ static void end_tasks(struct directory *d)
 	for (struct dir_task *t = d->task; t < d->task + DIRECTORY_OPS_MAX; t++) {
 		bool waits = t->op && t->change.waits && t->change.pending;
 
-		if (!t->op || !t->change.waits)
+		if (!t->op || !t->change.waits || t->change.saved > d->saved.synced)
 			continue;
 		for (uint32_t i = 0; i < t->space.index_n && !waits; i++) {
 			uint64_t root = pht_root(&t->space, i);
@@ -343,19 +345,19 @@ static int make_tombstone(struct directory *d, const struct dir_space *s, const 
 	return make_version(d, s, &m, NULL, out);
 }
 
-static void reindex(struct dir_task *t, const struct own_bucket *part, const struct version *old,
+static void reindex(const struct dir_space *s, const struct own_bucket *part, struct bytes old,
 		    const struct version *new)
 {
-	struct directory *d = t->d;
+	struct directory *d = part->d;
 	uint64_t was[DIR_INDEX_MAX] = { 0 }, is[DIR_INDEX_MAX] = { 0 };
-	uint32_t had = codes_of(d, &t->space, old->held.record, was);
-	uint32_t has = codes_of(d, &t->space, new->held.record, is);
+	uint32_t had = codes_of(d, s, old, was);
+	uint32_t has = codes_of(d, s, new->held.record, is);
 	struct version tombstone;
 
 	tombstone.gone = false;
-	for (uint32_t i = 0; i < t->space.index_n; i++) {
+	for (uint32_t i = 0; i < s->index_n; i++) {
 		const struct pht_key from = { was[i], new->id }, to = { is[i], new->id };
-		uint64_t root = pht_root(&t->space, i);
+		uint64_t root = pht_root(s, i);
 		struct table_entry *e = table_find(&d->own.table, root + DESCENDING, new->id);
 		int depth = had >> i & 1 ? depth_of(d, root, from) : -1;
 		uint64_t bucket = depth < 0 ? 0 : pht_bucket(root, from, (uint32_t)depth);
@@ -364,7 +366,7 @@ static void reindex(struct dir_task *t, const struct own_bucket *part, const str
 			table_del(&d->own.table, e);
 		if (bucket && !(has >> i & 1 && bucket == pht_bucket(root, to, (uint32_t)depth))) {
 			e = table_find(&d->own.table, bucket, new->id);
-			if (tombstone.gone || !make_tombstone(d, &t->space, new, 0, &tombstone)) {
+			if (tombstone.gone || !make_tombstone(d, s, new, 0, &tombstone)) {
 				tombstone.until_ns = table_until(e);
 				publish(bucket_find(d, bucket), &tombstone);
 			}
@@ -510,17 +512,24 @@ static int admit(struct dir_task *t, const struct version *v)
 	return table_admits(table, v->share) ? 0 : -ENOBUFS;
 }
 
-static struct own_bucket *part_of(const struct dir_task *t, const struct trie_key *place,
-				  uint32_t ttl_ms)
+static struct own_bucket *part_of(struct directory *d, const struct dir_space *s,
+				  const struct trie_key *place, uint32_t ttl_ms)
 {
-	struct own_policy p = { .replicas = t->space.replicas,
-				.loss_ppb = t->space.loss_ppb,
-				.quota = t->space.quota,
+	struct own_policy p = { .replicas = s->replicas,
+				.loss_ppb = s->loss_ppb,
+				.quota = s->quota,
 				.period_ns = ttl_ms * ENV_MS / 3 };
 
-	if (p.period_ns > t->d->cfg.republish_ns)
-		p.period_ns = t->d->cfg.republish_ns;
-	return bucket_get(t->d, place, false, &p);
+	if (p.period_ns > d->cfg.republish_ns)
+		p.period_ns = d->cfg.republish_ns;
+	return bucket_get(d, place, false, &p);
+}
+
+static int save(const struct dir_task *t, const struct version *v)
+{
+	if (t->op->unattended)
+		return 0;
+	return saved_write(t->d, v->id, v->gone ? bytes_of(nullptr, 0) : v->held.record);
 }
 
 int own_change(struct dir_task *t)
@@ -547,10 +556,12 @@ int own_change(struct dir_task *t)
 	if (!err && !own_is_live(t))
 		err = admit(t, &new);
 	e = record_of(t, &place);
-	b = err ? NULL : part_of(t, &place, m.ttl_ms);
+	b = err ? NULL : part_of(d, &t->space, &place, m.ttl_ms);
 	if (!b)
 		return err ? err : -ENOBUFS;
 	old.held.record.len = 0;
+	old.id = new.id;
+	old.gone = true;
 	if (e)
 		version_of(d, e, &old);
 	first = !e || e->first;
@@ -558,21 +569,72 @@ int own_change(struct dir_task *t)
 	new.until_ns = !m.gone ? now + m.ttl_ms *ENV_MS :
 		       e       ? old.until_ns :
 				 now + t->space.ttl_ms *ENV_MS;
+	err = save(t, &new);
+	if (err)
+		return err;
 	if (task_of(d, new.id))
 		task_end(task_of(d, new.id), -ECANCELED);
-	t->change = (struct dir_change){
-		.waits = true, .id = new.id, .part = place.w[0], .stamp = d->own.stamps + 1
-	};
+	t->change = (struct dir_change){ .waits = true,
+					 .id = new.id,
+					 .part = place.w[0],
+					 .stamp = d->own.stamps + 1,
+					 .saved = t->op->unattended ? 0 : d->saved.submitted };
 	t->op->version = m.version;
 	e = publish(b, &new);
-	if (!e)
+	if (!e) {
+		(void)save(t, &old);
 		return -ENOBUFS;
+	}
 	e->first = first;
 	e->awaited = !t->op->unattended;
 	if (!m.gone)
 		table_count(&d->own.table, e);
-	reindex(t, b, &old, &new);
+	reindex(&t->space, b, old.held.record, &new);
 	return 0;
+}
+
+int own_restore(struct directory *d, struct wire_dir_record *m, uint64_t left_ms)
+{
+	const struct dir_space *s = dir_spaces_find(&d->names.all, m->space);
+	struct table_entry *e;
+	struct trie_key place;
+	struct own_bucket *b;
+	struct version v;
+	int err;
+
+	if (!s || s->backend != DIR_KAD)
+		return -ENODEV;
+	dir_place(m->space, (uint8_t)(dir_key_hash(m->key) % s->parts), &place);
+	if (table_find(&d->own.table, place.w[0], dir_record_id(m)))
+		return 0;
+	/*
+	 * Its index entries may get other buckets, so the former ones need tombstones, which take
+	 * the version in between. A version of the present could supersede a later change.
+	 */
+	m->version += 2;
+	dir_record_attrs(m, &d->set);
+	err = make_version(d, s, m, &d->set, &v);
+	if (err)
+		return err;
+	v.until_ns = env_now(d->env) + left_ms * ENV_MS;
+	b = part_of(d, s, &place, m->ttl_ms);
+	e = b ? publish(b, &v) : nullptr;
+	if (!e)
+		return -ENOBUFS;
+	e->first = true;
+	table_count(&d->own.table, e);
+	reindex(s, b, bytes_of(nullptr, 0), &v);
+	d->count.restored++;
+	(void)saved_write(d, v.id, v.held.record);
+	return 0;
+}
+
+bool own_is_idle(const struct directory *d)
+{
+	const struct own *own = &d->own;
+
+	return !own->looks && !own->sends && own->ready.next == &own->ready &&
+	       own->descending.next == &own->descending;
 }
 
 static void own_work(void *ctx)

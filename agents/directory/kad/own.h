@@ -162,6 +162,10 @@ size_t own_arena_size(uint32_t records_max);
 void own_init(struct directory *d, struct arena *arena);
 /* Provide or withdraw the record of a task, which ends when its holders have replied. */
 int own_change(struct dir_task *t);
+/* Provide a saved record again for @left_ms, unless it has changed since. Return: 0 or an errno. */
+int own_restore(struct directory *d, struct wire_dir_record *m, uint64_t left_ms);
+/* Has every entry been offered to its holders? */
+bool own_is_idle(const struct directory *d);
 /* Does this node know that it provides the record of a task? */
 bool own_is_live(const struct dir_task *t);
 /* Copy any record that this node provides in the task's namespace to @t->record. */
@@ -192,6 +196,8 @@ uint16_t bucket_holders(const struct own_bucket *b, bool former);
 /* How many holders a mask has. */
 uint8_t bucket_count(uint16_t holders);
 void bucket_holder_failed(struct own_bucket *b, uint32_t slot);
+/* A node has started: look up the buckets of which it has lost the entries. */
+void bucket_holder_started(struct directory *d, const struct xos_id *id, uint64_t incarnation);
 /* An entry was stored nowhere: try again soon. */
 void bucket_retry(struct own_bucket *b);
 /* Nothing more is to be sent. */

@@ -373,7 +373,7 @@ static void look_done(struct kad_look *look)
 	look_start(t);
 }
 
-static void add_members(const struct directory *d, struct kad_look *look)
+void search_add_members(const struct directory *d, struct kad_look *look)
 {
 	struct env_peer peer;
 	uint32_t pos = 0;
@@ -417,7 +417,7 @@ static void look_start(void *ctx)
 	for (uint32_t i = 0; i < s->near_n; i++)
 		kad_look_add(s->look, &s->near[i], 0);
 	if (is_early_change(t))
-		add_members(t->d, s->look);
+		search_add_members(t->d, s->look);
 	s->look->want = want;
 	s->look->reply = look_reply;
 	s->look->done = look_done;

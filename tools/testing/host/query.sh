@@ -170,7 +170,6 @@ grid kill 1 >/dev/null
 is "$(for more in '' ', "partial": true'; do api select "{\"query\": \"count deadline 1s\"$more}"; done | jq -c '[.status, .outcome]' | xargs)" \
 	'[503,partial] [null,partial]' "over HTTP a partial result fails unless it is accepted"
 
-# After a restart only the holders know the node's records.
 grid start 1 >/dev/null
 run_ok "a provider withdraws its record after a restart" wait_until 60 ctl 1 dir withdraw kad a
 run_fail "but only once" ctl 1 dir withdraw kad a

@@ -303,28 +303,22 @@ int dir_remove_user(const char *user)
 	return change_spaces(edit_users, user);
 }
 
-/*
- * The default backend is ring, which is durable, unless an option needs kad. A stored line without
- * a backend means kad, so ring has to be named.
- */
+/* The default backend is ring. A stored line without a backend means kad, so ring has to be named. */
 static int space_add(const char *name, const char *options)
 {
-	bool chosen = is_replaced("backend", options) || !strcmp(name, DIR_NODES);
 	char line[SPACE_LINE_MAX];
 	int status = make_line(name, bytes_of(NULL, 0), options, line);
 
 	if (status != EXIT_OK)
 		return status;
-	if (!chosen && is_valid(scratch_printf("%s backend=ring", line))) {
+	if (!is_replaced("backend", options) && strcmp(name, DIR_NODES) != 0) {
+		if (!is_valid(scratch_printf("%s backend=ring", line)))
+			return fail(
+				EXIT_SYNTAX,
+				"replicas, availability, parts, read and signed need 'backend kad', which loses a node's records with that node; omit them to store the records in the replicated key store");
 		options = scratch_printf(" backend=ring%s", options);
-		chosen = true;
 	}
-	status = change_spaces(edit_space, &(struct edit){ SPACE_ADD, name, options });
-	if (status == EXIT_OK && !chosen)
-		(void)fprintf(
-			stderr,
-			"Warning: these options select backend kad, which loses records when nodes restart; provide them periodically, or use backend ring.\n");
-	return status;
+	return change_spaces(edit_space, &(struct edit){ SPACE_ADD, name, options });
 }
 
 /* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */
@@ -684,7 +678,7 @@ static const struct command commands[] = {
 	  "           [ readers USER,.. ] [ writers USER,.. ] [ index ATTRIBUTE,.. ]\n"
 	  "           [ backend ring | backend kad [ replicas N | availability P ] [ parts N ]\n"
 	  "           [ read one | quorum ] [ signed yes ] ] ]",
-	  "list, add, change or remove namespaces; the default backend, ring, is durable; kad is in memory, for records that are refreshed periodically",
+	  "list, add, change or remove namespaces; the default backend, ring, is replicated on disk; kad is for records that describe the providing node",
 	  namespace },
 	{ "provide",
 	  "NAMESPACE KEY [ ATTRIBUTE=VALUE ].. [ ttl TIME | permanent ]\n"
