@@ -118,11 +118,16 @@ XADD q 2-1 a b
 XGROUP CREATE q g 0
 XREADGROUP GROUP g c STREAMS q >
 XDEL q 2-1
+XADD r 1-1 a b
+XGROUP CREATE r g 0
+XREADGROUP GROUP g c STREAMS r >
 SET t v
 EOF
 again() { over_tls "${trust[@]}" cert cert.pem key key.pem; }
+target set list:xos-import mine >out
 again >out
 run_ok "equal keys of every type are accepted" again
+is "$(target get list:xos-import)" mine "the temporary name of a large key is no user's key"
 at 8386 >out <<EOF
 LSET list 599 y
 HSET hash 600 y
@@ -133,9 +138,10 @@ XGROUP SETID x g 1-1
 XADD y 2-1 a b
 XDEL y 2-1
 XACK q g 1-1
+XCLAIM r g c 0 1-1
 EXPIRE t 1000
 EOF
-run_fail_with 'existing 8 .* different 8' "and changed ones are not" again
+run_fail_with 'existing 9 .* different 9' "and changed ones are not" again
 
 restore() { python3 -c 'import sys; sys.stdout.buffer.write(bytes.fromhex(sys.argv[1]))' "$2" | target -x restore "$1" 0; }
 restore set 140d0d0000000200816102816202ff0e0011686fb8e70f2bac >out

@@ -146,11 +146,21 @@ static bool same_elements(struct comparison *c, const struct unordered *u)
 	return same;
 }
 
+/* The fields of an entry of XPENDING. */
+enum { PENDING_ID, PENDING_CONSUMER, PENDING_IDLE, PENDING_DELIVERIES, PENDING_FIELDS };
+
+static bool same_pending_entry(const redisReply *a, const redisReply *b)
+{
+	return a->elements >= PENDING_FIELDS && b->elements >= PENDING_FIELDS &&
+	       replies_equal(a->element[PENDING_CONSUMER], b->element[PENDING_CONSUMER]) &&
+	       replies_equal(a->element[PENDING_DELIVERIES], b->element[PENDING_DELIVERIES]);
+}
+
 /* @theirs is pending at the source. A copy drops it if it was deleted from the stream. */
 static bool same_delivery(struct comparison *c, const redisReply *group, const redisReply *theirs,
 			  long long *found)
 {
-	const char *id = theirs->element[0]->str;
+	const char *id = theirs->element[PENDING_ID]->str;
 	redisReply *ours = server_call(c->im, &c->im->to, "XPENDING %b %b %s %s 1", KEY(c),
 				       REPLY_BYTES(group), id, id);
 	bool pending = ours && ours->elements, same;
@@ -159,9 +169,7 @@ static bool same_delivery(struct comparison *c, const redisReply *group, const r
 							   KEY(c), id, id);
 
 	c->failed |= !pending && !entry;
-	same = pending ? ours->element[0]->elements > 1 &&
-				 replies_equal(ours->element[0]->element[1], theirs->element[1]) :
-			 entry && !entry->elements;
+	same = pending ? same_pending_entry(ours->element[0], theirs) : entry && !entry->elements;
 	*found += pending;
 	freeReplyObject(ours);
 	freeReplyObject(entry);
