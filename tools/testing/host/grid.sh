@@ -39,6 +39,8 @@ is "$(ctl 4 key get large | tr -d '\n' | wc -c)" 65536 "and read"
 for i in 5 3 1 4 2; do ctl "$i" key put "order/$i" "$i" 2>/dev/null || ctl 0 key put "order/$i" "$i"; done
 is "$(ctl 2 key range prefix order/ | cut -f1 | tr '\n' ' ')" "order/1 order/2 order/3 order/4 order/5 " "a range is in order"
 is "$(ctl 2 key range from order/2 to order/5 limit 2 | cut -f2 | tr '\n' ' ')" "2 3 " "from, to and limit hold"
+is "$(ctl 2 key range prefix order/ from order/4 to z | cut -f2 | xargs)" "4 5" "together with a prefix"
+prints_nothing "which may leave no key" ctl 2 key range prefix order/ to a
 run_ok "a key is removed" ctl 3 key del order/3
 is "$(ctl 1 key range prefix order/ | wc -l)" 4 "and gone from the range"
 ctl 2 key watch prefix order/ >"$XOS_TMP/watch" &

@@ -9,6 +9,7 @@
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
+#include "backup/keys.h"
 #include "key_watch.h"
 #include "text.h"
 
@@ -132,88 +133,65 @@ static int del(struct args *args)
 	return AGENT_REQUEST(AGENT_XOSD, ctl_key_del, NULL, NULL, .key = key);
 }
 
-/* The first key behind all that start with a prefix; empty when there is none. */
-static struct bytes prefix_end(struct bytes prefix, uint8_t *room)
+/* The keys that "from", "to" and "prefix" all select, and the number after @word. */
+static int take_range(struct args *args, struct backup_range *r, const char *word,
+		      unsigned long max, unsigned long *number)
 {
-	memcpy(room, prefix.data, prefix.len);
-	while (prefix.len && room[prefix.len - 1] == 0xff)
-		prefix.len--;
-	if (prefix.len)
-		room[prefix.len - 1]++;
-	return bytes_of(room, prefix.len);
-}
-
-/**
- * struct span - a range of keys on the command line
- * @from: first key
- * @to: key behind the last, empty for no end
- * @room: may hold @to
- */
-struct span {
-	struct bytes from;
-	struct bytes to;
-	uint8_t room[WIRE_CTL_KEY_MAX];
-};
-
-/* Where the range begins and ends, and one number more. */
-static int take_span(struct args *args, struct span *s, const char *word, unsigned long max,
-		     unsigned long *number)
-{
-	struct bytes prefix = {}, end;
+	struct bytes from = {}, to = {}, prefix = {};
+	struct backup_range prefixed;
 	int status = EXIT_OK;
 
 	while (status == EXIT_OK && args->argc) {
-		if (args_match(args, "from")) {
-			status = take_key(args, "from", &s->from);
-		} else if (args_match(args, "to")) {
-			status = take_key(args, "to", &s->to);
-		} else if (args_match(args, "prefix")) {
+		if (args_match(args, "from"))
+			status = take_key(args, "from", &from);
+		else if (args_match(args, "to"))
+			status = take_key(args, "to", &to);
+		else if (args_match(args, "prefix"))
 			status = take_key(args, "prefix", &prefix);
-		} else if (args_match(args, word)) {
+		else if (args_match(args, word))
 			status = args_uint(args, word, max, number);
-		} else {
+		else
 			status = args_end(args);
-		}
 	}
-	if (status != EXIT_OK || !prefix.len)
+	if (status != EXIT_OK)
 		return status;
-	end = prefix_end(prefix, s->room);
-	if (bytes_cmp(s->from, prefix) < 0)
-		s->from = prefix;
-	if (end.len && (!s->to.len || bytes_cmp(end, s->to) < 0))
-		s->to = end;
-	if (s->to.len && bytes_cmp(s->from, s->to) > 0)
-		s->from = s->to;
+	backup_key_set(&r->from, from);
+	backup_key_set(&r->to, to);
+	range_of_prefix(&prefixed, prefix);
+	if (prefix.len && !range_intersect(r, &prefixed))
+		r->from = r->to;
 	return EXIT_OK;
 }
 
 static int range(struct args *args)
 {
-	struct span span = { .from.len = 0 };
 	enum shown shown = SHOWN_ITEM;
 	unsigned long limit = 0;
+	struct backup_range r;
 	int status;
 
-	status = take_span(args, &span, "limit", 1UL << 40, &limit);
+	status = take_range(args, &r, "limit", 1UL << 40, &limit);
 	if (status != EXIT_OK)
 		return status;
 	print_open_array(NULL);
-	status = AGENT_REQUEST(AGENT_XOSD, ctl_key_range, key_item, &shown, .from = span.from,
-			       .to = span.to, .limit = limit, .types = true);
+	status = AGENT_REQUEST(AGENT_XOSD, ctl_key_range, key_item, &shown,
+			       .from = backup_key_of(&r.from), .to = backup_key_of(&r.to),
+			       .limit = limit, .types = true);
 	print_close_array();
 	return status;
 }
 
 static int watch(struct args *args)
 {
-	struct span span = { .from.len = 0 };
 	unsigned long seconds = 1;
+	struct backup_range r;
 	int status;
 
-	status = take_span(args, &span, "every", 3600, &seconds);
-	return status == EXIT_OK ?
-		       key_watch(span.from, span.to, seconds ? (unsigned int)seconds : 1) :
-		       status;
+	status = take_range(args, &r, "every", 3600, &seconds);
+	if (status != EXIT_OK)
+		return status;
+	return key_watch(backup_key_of(&r.from), backup_key_of(&r.to),
+			 seconds ? (unsigned int)seconds : 1);
 }
 
 static int copy_item(void *ctx, uint16_t type, struct bytes msg)
