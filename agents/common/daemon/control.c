@@ -12,7 +12,7 @@
 #include <common/base/assert.h>
 #include <common/base/bounds.h>
 #include <common/base/list.h>
-#include <common/daemon/health.h>
+#include <common/daemon/health_table.h>
 #include <common/env/level.h>
 #include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
@@ -463,12 +463,14 @@ static void send_problems(struct control_client *c, struct bytes msg)
 	uint32_t seq = control_number(msg);
 
 	for (int id = 0; id < HEALTH_COUNT; id++) {
-		const struct health_problem *p = health_get(id);
+		struct problem p;
 
-		if (p->level != HEALTH_OK)
-			CONTROL_SAY(c, seq, ctl_problem, .name = bytes_str(p->name),
-				    .text = bytes_str(p->text),
-				    .critical = p->level == HEALTH_CRITICAL);
+		if (!health_describe(health_of_process(), id, "", &p))
+			continue;
+		if (c->mapped)
+			problem_redact(&p);
+		CONTROL_SAY(c, seq, ctl_problem, .name = p.name, .text = p.text,
+			    .critical = p.critical);
 	}
 	control_done(c, seq, 0, NULL);
 }

@@ -73,6 +73,9 @@ void health_clear(enum health_id id, const char *text);
  */
 const struct health_problem *health_get(enum health_id id);
 
+/* For a viewer who is no administrator: replace a text that names users' data with one that does not. */
+void problem_redact(struct problem *p);
+
 /* Append to a comma-separated list of @size bytes, which ends with "..." once it is full. */
 void health_list_add(char *list, size_t size, const char *name);
 

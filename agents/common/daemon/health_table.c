@@ -60,6 +60,27 @@ bool health_describe(const struct health_table *t, enum health_id id, const char
 	return p->level != HEALTH_OK;
 }
 
+#define NAMES_HIDDEN "; only administrators see the names"
+
+void problem_redact(struct problem *p)
+{
+	static const char *const texts[HEALTH_COUNT] = {
+		[HEALTH_topic_full] =
+			"a topic refuses messages because its backlog is full" NAMES_HIDDEN,
+		[HEALTH_group_abandoned] =
+			"a topic keeps its messages for an abandoned reader" NAMES_HIDDEN,
+		[HEALTH_reader_losing] =
+			"a consumer group or subscriber has lost messages" NAMES_HIDDEN,
+		[HEALTH_dead_letters] =
+			"a consumer group has failed to process some messages" NAMES_HIDDEN,
+	};
+
+	for (enum health_id id = 0; id < HEALTH_COUNT; id++) {
+		if (texts[id] && bytes_eq(p->name, bytes_str(health_name(id))))
+			p->text = bytes_str(texts[id]);
+	}
+}
+
 void health_list_add(char *list, size_t size, const char *name)
 {
 	size_t len = strlen(list), n = strlen(name);

@@ -178,13 +178,50 @@ struct wire_ctl_ring_node requests_ring_node(const struct requests *all,
 					    .has_current = m->current_s };
 }
 
+/* The memory of a node's description for a mapped account. */
+struct redacted_node {
+	char start[sizeof("hidden-4294967295")];
+	char end[sizeof("hidden-4294967295")];
+	uint8_t detail[ROSTER_DETAIL_MAX];
+};
+
+/* A range boundary is the beginning of some user's key. Its rank still shows which ranges overlap. */
+static struct bytes boundary_redact(const struct roster *r, struct bytes key, char *text,
+				    size_t size)
+{
+	uint32_t rank = 0;
+
+	if (!key.len)
+		return key;
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct ring_arc *arc = &r->members[i]->ring.arc;
+
+		rank += bytes_cmp(ring_key_bytes(&arc->start), key) < 0;
+		rank += bytes_cmp(ring_key_bytes(&arc->end), key) < 0;
+	}
+	snprintf(text, size, "hidden-%06u", rank);
+	return bytes_str(text);
+}
+
+static void node_redact(const struct roster *r, struct wire_ctl_ring_node *node,
+			struct redacted_node *mem)
+{
+	node->start = boundary_redact(r, node->start, mem->start, sizeof(mem->start));
+	node->end = boundary_redact(r, node->end, mem->end, sizeof(mem->end));
+	node->detail = roster_detail_redact(node->detail, mem->detail);
+	node->has_detail = node->detail.len;
+}
+
 void request_say_node(struct request *req, const struct ring_member *m,
 		      const struct roster_member *listed)
 {
 	struct wire_ctl_ring_node node = requests_ring_node(req->all, m, listed);
 	struct buf b = control_room();
+	struct redacted_node redacted;
 
 	node.seq = req->seq;
+	if (control_client_mapped(req->client))
+		node_redact(req->all->roster, &node, &redacted);
 	if (!wire_ctl_ring_node_encode(&node, &b))
 		control_send(req->client, buf_bytes(&b));
 }

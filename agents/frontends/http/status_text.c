@@ -32,8 +32,9 @@ static void json_member(struct json_writer *w, const struct status_view *v,
 }
 
 /* As in "xosctl -j status", the key is absent when there is no problem. */
-static void json_problems(struct json_writer *w, const struct roster *r)
+static void json_problems(struct json_writer *w, const struct status_view *v)
 {
+	const struct roster *r = v->roster;
 	uint32_t pos = 0;
 	struct problem p;
 
@@ -41,6 +42,8 @@ static void json_problems(struct json_writer *w, const struct roster *r)
 		return;
 	jsonw_open(w, "problems", '[');
 	do {
+		if (!v->admin)
+			problem_redact(&p);
 		jsonw_open(w, NULL, '{');
 		status_json_problem(w, &p);
 		jsonw_close(w, '}');
@@ -73,7 +76,7 @@ void status_json(FILE *f, const struct status_view *v)
 	status_space(node_ring(v->roster->config.node), &node);
 	jsonw_open(&w, NULL, '{');
 	status_json_node(&w, &node);
-	json_problems(&w, v->roster);
+	json_problems(&w, v);
 	json_ring(&w, v);
 	jsonw_close(&w, '}');
 }

@@ -14,6 +14,8 @@
 #include <kv/api/node_txn.h>
 #include <select/routing/select.h>
 
+#include "detail.h"
+
 #define QUERY_ABSENT_MAX  WIRE_ROSTER_QUERY_ABSENT_COUNT_MAX
 #define DETAIL_ABSENT_MAX WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX
 #define FIRST_PROBLEMS	  WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX
@@ -122,6 +124,24 @@ static bool concerns_grid(const struct problem *p)
 	return false;
 }
 
+static struct wire_roster_problem problem_entry(const struct problem *p)
+{
+	return (struct wire_roster_problem){ .name = p->name,
+					     .text = p->text,
+					     .critical = p->critical,
+					     .agent = p->agent,
+					     .has_agent = !bytes_eq(p->agent, bytes_str("xosd")) };
+}
+
+static void problems_set(struct wire_roster_detail *d, const struct wire_roster_problem *v,
+			 uint32_t n)
+{
+	d->problems.v = v;
+	d->problems.n = min_u64(n, FIRST_PROBLEMS);
+	d->more_problems.v = v + d->problems.n;
+	d->more_problems.n = n - d->problems.n;
+}
+
 /* Critical ones first (rank 2), then other failures (1), then the rest (0). */
 static void list_problems(const struct roster *r, struct wire_roster_detail *d,
 			  struct wire_roster_problem v[PROBLEMS_MAX], int lowest_rank)
@@ -133,19 +153,10 @@ static void list_problems(const struct roster *r, struct wire_roster_detail *d,
 		for (uint32_t pos = 0; n < PROBLEMS_MAX && roster_machine_problem(r, &pos, &p);) {
 			if (p.critical + problem_is_failure(&p) != rank || concerns_grid(&p))
 				continue;
-			v[n++] = (struct wire_roster_problem){
-				.name = p.name,
-				.text = p.text,
-				.critical = p.critical,
-				.agent = p.agent,
-				.has_agent = !bytes_eq(p.agent, bytes_str("xosd")),
-			};
+			v[n++] = problem_entry(&p);
 		}
 	}
-	d->problems.v = v;
-	d->problems.n = min_u64(n, FIRST_PROBLEMS);
-	d->more_problems.v = v + d->problems.n;
-	d->more_problems.n = n - d->problems.n;
+	problems_set(d, v, n);
 }
 
 static uint64_t number_of(const struct attr_set *set, const char *name)
@@ -300,4 +311,22 @@ void roster_learn(struct roster *r, struct bytes detail)
 bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out)
 {
 	return m->ring.detail.len && !wire_set_decode(&wire_roster_detail_set, m->ring.detail, out);
+}
+
+struct bytes roster_detail_redact(struct bytes detail, uint8_t mem[static ROSTER_DETAIL_MAX])
+{
+	struct wire_roster_problem problems[PROBLEMS_MAX];
+	struct buf b = buf_of(mem, ROSTER_DETAIL_MAX);
+	struct wire_roster_detail d;
+	struct problem p;
+	uint32_t n = 0;
+
+	if (!detail.len || wire_set_decode(&wire_roster_detail_set, detail, &d))
+		return bytes_of(NULL, 0);
+	for (size_t pos = 0; n < PROBLEMS_MAX && detail_problem_next(&d, &pos, &p);) {
+		problem_redact(&p);
+		problems[n++] = problem_entry(&p);
+	}
+	problems_set(&d, problems, n);
+	return wire_set_encode(&wire_roster_detail_set, &d, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
 }

@@ -223,6 +223,8 @@ const char *roster_state_name(enum roster_state state);
 
 /* Decode what a member said about its health. False if it has not responded. */
 bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out);
+/* A copy of an encoded detail in @mem, after problem_redact(). Empty if @detail is invalid. */
+struct bytes roster_detail_redact(struct bytes detail, uint8_t mem[static ROSTER_DETAIL_MAX]);
 
 /* Iterate over the problems of this machine's agents; *@pos starts at 0. The texts end with NUL. */
 bool roster_machine_problem(const struct roster *r, uint32_t *pos, struct problem *out);

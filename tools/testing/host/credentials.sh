@@ -90,6 +90,15 @@ if [ "$(id -u)" = 0 ]; then
 	matches "$(account 40001 key range prefix app/)" app/u "lists them"
 	run_ok "uses them in a transaction" account 40001 txn run id once <<<$'read app/u\nwrite app/t 2'
 	run_ok "sees the status" account 40001 status
+	on 1 config set topics.abandon-seconds 1 >/dev/null
+	on 1 topic create payroll group clerks && on 1 topic publish payroll x >/dev/null
+	views() { "$@" -j doctor; "$@" -j status; "$@" -j node list; } 2>&1
+	abandoned() { [[ $(views on 2) == *'ungroup payroll clerks'* ]]; }
+	run_ok "a problem names a topic and its group" wait_until 90 abandoned
+	views account 40001 >views
+	is "$(grep -c 'payroll\|clerks' views) $(grep -qw group_abandoned views && echo reported)" '0 reported' \
+		"but not to the account"
+	on 1 topic ungroup payroll clerks
 	run_ok "queries the directory" account 40001 dir query nodes
 	run_ok "and calls its virtual node" account 40001 vnode call mine add 1
 	once=$(https 2:8443/mine/add app -d 1 -H 'Idempotency-Key: order-1')
@@ -158,5 +167,15 @@ pruned() { [[ $(prune_plan 'users: {}') = *'- user idle'* ]]; }
 run_ok "a prune would finish it" wait_until 90 pruned
 is "$(prune_plan "$(cat grid.yaml)" | grep -c 'user idle')" 0 "unless the file has the rule"
 run_ok "repeating it removes the rule" wait_until 90 rule_removed
+
+if [ $EUID = 0 ]; then
+	on 2 user add viewer >/dev/null 2>&1 && on 2 user map viewer 40003
+	seq -f 'key put payroll/%g x' 200 | on 2 -b -
+	machine_join 4
+	wait_until 180 machines_serve 2 4
+	boundaries() { "$@" -j ring show | jq -r '.nodes[] | .start // .start_base64, .end // .end_base64 | values'; }
+	matches "$(boundaries account 40003 | xargs)" '^(hidden-[0-9]+ ?){2}$' "an account does not see the keys at which ranges begin"
+	is "$(boundaries on 2 | grep -cv hidden)" 2 "an administrator does"
+fi
 
 done_testing

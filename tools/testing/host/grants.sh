@@ -117,6 +117,16 @@ for topic in a b c; do
 done
 losing() { [[ $(ctl 0 status 2>&1) == *"xosctl topic create "?" group w"*"this problem: "?", "?* ]]; }
 run_ok "status names each topic whose group loses messages for lack of a permission" wait_until 60 losing
+page() { # name, path
+	curl -s -m 60 --noproxy '*' --cacert "$1/authorities.pem" --cert "$1/certificate.pem" --key "$1/key.pem" "https://$host:9500/$2"
+}
+event() { [[ $(page dashboard events) == *'lost messages'* ]]; }
+run_ok "it is an event of the console" wait_until 60 event
+for path in status.json ''; do
+	matches "$(page root "$path")" 'consumer group w has lost messages' "an administrator sees the names in /$path"
+	matches "$(page dashboard "$path")" 'a consumer group or subscriber has lost messages' "a user sees only the problem"
+done
+is "$(for path in status.json '' events; do page dashboard "$path"; done | grep -c 'group w')" 0 "and no name on any page"
 matches "$(ctl 0 topic fetch a w 2>&1)" "Warning: this reader can lose messages" "and a fetch warns"
 ctl 0 acl add dashboard none
 

@@ -101,6 +101,7 @@ __attribute__((format(printf, 3, 4))) static void observe(struct events *e, cons
 
 static void observe_problem(struct events *e, const char *machine, const struct problem *p)
 {
+	struct problem shown = *p;
 	char text[EVENT_TEXT_SIZE];
 	struct fact *fact;
 
@@ -112,8 +113,10 @@ static void observe_problem(struct events *e, const char *machine, const struct 
 	fact = fact_add(e, text);
 	if (!fact)
 		return;
+	/* All users see the same events. */
+	problem_redact(&shown);
 	snprintf(text, sizeof(text), "%.*s on %s: %.*s", BYTES_ARG(p->agent), machine,
-		 BYTES_ARG(problem_facts(p)));
+		 BYTES_ARG(problem_facts(&shown)));
 	fact->problem = strdup(text);
 	record(e, problem_is_outage(p) ? "bad" : "warn", "", text);
 }

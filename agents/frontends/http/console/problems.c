@@ -10,6 +10,14 @@
 /* The diagnosis takes quadratic time, on the event loop. */
 #define CONSOLE_FINDINGS_MAX 512
 
+static void add(const struct status_view *v, struct diagnosis *d, const char *machine,
+		struct problem p)
+{
+	if (!v->admin)
+		problem_redact(&p);
+	diagnosis_add(d, machine, &p, 0);
+}
+
 static void add_others(const struct status_view *v, struct diagnosis *d, bool failures)
 {
 	struct wire_roster_detail detail;
@@ -24,7 +32,7 @@ static void add_others(const struct status_view *v, struct diagnosis *d, bool fa
 			if (problem_is_outage(&p) != failures)
 				continue;
 			if (d->n < CONSOLE_FINDINGS_MAX)
-				diagnosis_add(d, m->ring.machine, &p, 0);
+				add(v, d, m->ring.machine, p);
 			else
 				d->dropped++;
 		}
@@ -43,7 +51,7 @@ void console_diagnose(const struct status_view *v, struct diagnosis *d)
 					     m->state >= ROSTER_SUSPECT);
 	}
 	for (uint32_t pos = 0; roster_machine_problem(v->roster, &pos, &p);)
-		diagnosis_add(d, v->site->requests->config->machine, &p, 0);
+		add(v, d, v->site->requests->config->machine, p);
 	add_others(v, d, true);
 	add_others(v, d, false);
 	diagnosis_finish(d);
