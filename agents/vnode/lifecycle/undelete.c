@@ -2,7 +2,8 @@
 /*
  * The control requests that list, bring back and purge deleted virtual nodes. Bringing one back has
  * three steps, and can be repeated: find its data, claim its name, which removes the tombstone, and
- * have the replicas opened. The leader later repairs a replica that has missed this.
+ * have the replicas opened. The leader later repairs a replica that has missed this. If too many have
+ * missed it to elect one, a repetition finds the name in use, and does only the last step.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -20,13 +21,17 @@ static constexpr uint64_t LEADER_NS = 10 * ENV_SEC;
 #define NOT_DELETED "no deleted virtual node has that name; see 'xosctl vnode deleted'"
 #define NO_STORE    "the grid's store is unavailable, so nothing was changed; see 'xosctl status'"
 
-/* @claim.listing is the deleted virtual node. @purge is active only for that command. */
+/*
+ * @claim.listing is the virtual node to bring back. While that is the one that has the name now,
+ * @deleted is the other candidate. @purge is active only for that command.
+ */
 struct undeletion {
 	struct cds_list_head node;
 	struct vnoded *d;
 	struct control_client *client;
 	uint32_t seq;
 	struct survey survey;
+	struct listing deleted;
 	struct name_claim claim;
 	struct desired_update purge;
 };
@@ -184,7 +189,7 @@ static void report_no_leader(struct undeletion *u)
 	if (!majority_erased(u)) {
 		undeletion_end(
 			u, -ETIMEDOUT,
-			"it is back, but without a majority; start its other machines, and repeat the command on one of them");
+			"it exists, but without a majority; start its other machines, and repeat the command");
 		return;
 	}
 	for (uint32_t i = 0; i < u->survey.n; i++) {
@@ -251,6 +256,53 @@ static void find_data(void *ctx)
 	}
 }
 
+static void bring_back(struct undeletion *u)
+{
+	if (u->claim.listing.group)
+		survey_members(u, find_data);
+	else
+		undeletion_end(u, -ENOENT, NOT_DELETED);
+}
+
+/* Has an earlier command left the virtual node that has the name without a majority? */
+static void check_holder(void *ctx)
+{
+	struct undeletion *u = ctx;
+	bool leads = false, closed = false, silent = false;
+
+	for (const struct survey_peer *p = u->survey.peers; p < u->survey.peers + u->survey.n;
+	     p++) {
+		leads |= p->status.leader;
+		closed |= p->status.kept;
+		silent |= !p->heard_ns;
+	}
+	if (!leads && !survey_complete(&u->survey))
+		return;
+	if (!leads && closed) {
+		u->claim.update.version = desired_current(u->d->agent.desired)->version;
+		survey_members(u, await_leader);
+	} else if (!leads && silent) {
+		report_no_leader(u);
+	} else {
+		u->claim.listing = u->deleted;
+		bring_back(u);
+	}
+}
+
+/* Return: true if a virtual node has the name, and it may be the one that @m means. */
+static bool find_holder(struct vnoded *d, const struct wire_deploy_undelete *m, struct listing *out)
+{
+	const struct replica *r = replica_by_name(d, m->name);
+	struct order_info info;
+
+	if (!registry_find(d, m->name, out) && r) {
+		order_group_info(r->group, &info);
+		listing_set_members(out, &info.members);
+		out->group = r->id;
+	}
+	return out->group && (!m->has_group || m->group == out->group);
+}
+
 /* A member without xosd sees no tombstone. The tag 0 cannot delete a replica that is open. */
 static void purged(void *ctx, int err, struct bytes why)
 {
@@ -282,7 +334,9 @@ static void purge(struct undeletion *u)
 void lifecycle_undelete(struct vnoded *d, struct control_client *client,
 			const struct wire_deploy_undelete *m)
 {
+	struct listing holder;
 	struct undeletion *u;
+	bool held;
 
 	if (lifecycle_full(d, &d->lifecycle->undeletions)) {
 		control_done(client, m->seq, -EBUSY,
@@ -298,14 +352,20 @@ void lifecycle_undelete(struct vnoded *d, struct control_client *client,
 	u->seq = m->seq;
 	cds_list_add(&u->node, &d->lifecycle->undeletions);
 	deleted_for_each(d, choose, &(struct choice){ m, &u->claim.listing });
-	if (!u->claim.listing.group)
+	held = !m->purge && find_holder(d, m, &holder) && holder.group != u->claim.listing.group;
+	if (!u->claim.listing.group && !held) {
 		undeletion_end(u, -ENOENT, NOT_DELETED);
-	else if (m->purge)
+	} else if (m->purge) {
 		purge(u);
-	else if (registry_in_use(d) && !desired_fresh(d->agent.desired))
+	} else if (registry_in_use(d) && !desired_fresh(d->agent.desired)) {
 		undeletion_end(u, -EAGAIN, NO_STORE);
-	else
-		survey_members(u, find_data);
+	} else if (held) {
+		u->deleted = u->claim.listing;
+		u->claim.listing = holder;
+		survey_members(u, check_holder);
+	} else {
+		bring_back(u);
+	}
 }
 
 void undeletions_end(struct vnoded *d)

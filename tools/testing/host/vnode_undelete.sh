@@ -62,8 +62,11 @@ is "$(ctl 3 history last 2 | grep -o '^. service till' | xargs)" '- service till
 holds "purge leaves no way back" vnode delete till purge
 wait_until 60 lists till
 
-stop_vnoded 2
-holds "a majority brings the earlier one back" vnode undelete till
+for i in 1 2; do stop_vnoded $i; done
+at=0 run_fail_with 'without a majority' "one replica of three does not bring the earlier one back" vnode undelete till
+at=0 run_fail_with 'without a majority' "nor does a repetition" vnode undelete till
+start_vnoded 1
+at=0 holds "with a majority, the same command does" vnode undelete till
 is "$(value till)" 8 "with its data"
 matches "$(vnode show till)" 'desired replicas 3  where machine != m3' "and its placement"
 start_vnoded 2
