@@ -61,7 +61,7 @@ struct request {
 	unsigned int settings;
 	bool is_setting;
 	bool unenforced;
-	char error[512];
+	char error[SQL_ERROR_MAX];
 	sqlite3_int64 changes_before;
 };
 

@@ -114,20 +114,29 @@ while IFS='|' read -r expected list; do
 	done
 done <<-SQL
 	0 2|"BEGIN", $add, $add, "COMMIT"
-	1 0|"BEGIN", $add, $bad, $add, "COMMIT"
-	1 0|"BEGIN", $add, $bad, "ROLLBACK"
+	3 0|"BEGIN", $add, $bad, $add, "COMMIT"
+	4 0|"BEGIN", $add, "COMMIT", $bad
+	3 0|"BEGIN", $add, $bad, "ROLLBACK"
 	0 0|"BEGIN", $add, "ROLLBACK"
-	1 0|$add, ["/* ; */ -- ;\\n begin immediate"], $add
+	3 0|$add, ["/* ; */ -- ;\\n begin immediate"], $add
 	1 0|"START TRANSACTION", $add, "END"
-	1 0|"SELECT ';'; BEGIN", $add, $bad
-	1 0|"SAVEPOINT s", $add, $bad, "RELEASE s"
+	3 0|"SELECT ';'; BEGIN", $add, $bad
+	3 0|"SAVEPOINT s", $add, $bad, "RELEASE s"
 	0 1|"SAVEPOINT s", $add, "ROLLBACK TO s", $add, "RELEASE s"
-	1 0|"SAVEPOINT s", $add
+	2 0|"SAVEPOINT s", $add
+	1 0|["INSERT INTO a VALUES(:v)", {"v": 1}, {"v": 2}]
 	1 2|$add, $bad, "BEGIN; SAVEPOINT s; ROLLBACK TO s; INSERT INTO a VALUES(1); COMMIT"
 	1 1|$add, $bad, "SELECT '; BEGIN' AS [; END]; SAVEPOINT s; RELEASE s -- ; BEGIN"
 	1 1|$add, $bad, "SAVEPOINT a; SAVEPOINT b; RELEASE SAVEPOINT [A]"
 	1 1|$add, $bad, "CREATE TRIGGER x AFTER INSERT ON a BEGIN SELECT 1; END; DROP TRIGGER x"
 SQL
+is "$(web execute -d "[\"BEGIN\", $add, \"COMMIT\", $bad]" | jq -r '[.results[].error] | join("|")')" \
+	"rolled back, because statement 4 failed: CHECK constraint failed: v > 0|rolled back|rolled back|CHECK constraint failed: v > 0" \
+	"a COMMIT that is undone is reported as such"
+is "$(web query -d "[\"SELECT CAST(x'e9' AS TEXT), '6Q=='\"]" | jq -c '.results[0].values')" '[[{"base64":"6Q=="},"6Q=="]]' \
+	"text that is not UTF-8 differs from other text"
+printf 'CREATE VIEW latin AS SELECT 1 AS caf\xe9' | web sql --data-binary @- >"$d/out"
+is "$(web query -d '["SELECT * FROM latin"]' | jq -r '.results[0].columns[0]')" 'caf\xe9' "such a name is escaped"
 is "$(web request -H 'Content-Type: text/plain' -d 'SELECT 7' | jq -c '.results[0].values')" '[[7]]' \
 	"a plain text body is one statement"
 for operation in query request; do
@@ -223,6 +232,8 @@ is "$(read_all db query 'PRAGMA encoding')" UTF-8 "and changes no encoding"
 web load --data-binary "@$d/utf16" >"$d/out"
 holds "a new database takes that file" restart_from_snapshots
 is "$(read_all db query 'SELECT * FROM u')" 16 "and keeps it"
+is "$(web query -d '["SELECT name FROM sqlite_schema", "SELECT char(97, 233, 98)"]' | jq -c '[.results[].values[][]]')" '["u","aéb"]' \
+	"its text is UTF-8 in JSON"
 
 # Under hot, followers start the service again, and SQLite creates a mutex only at its first start.
 ctl 1 vnode delete db >"$d/out"

@@ -27,6 +27,7 @@
  * @associative: rows are objects instead of arrays
  * @blob_array: blobs are arrays of bytes instead of base64
  * @error: that of the first statement that has failed, or 0
+ * @undone: the whole list was rolled back
  */
 struct batch {
 	json_t *list;
@@ -36,6 +37,7 @@ struct batch {
 	bool associative;
 	bool blob_array;
 	int error;
+	bool undone;
 };
 
 /* --- the query string ------------------------------------------------------------------- */
@@ -172,6 +174,9 @@ static int bind_all(sqlite3_stmt *stmt, const json_t *item)
 
 	if (!json_is_object(named) && given != (size_t)count)
 		return refuse(EINVAL, "the number of parameters does not match the statement");
+	if (json_is_object(named) && given > 1 && xos_vnode_revision() >= 5)
+		return refuse(EINVAL,
+			      "a statement takes one object of named parameters, and no others");
 	for (int at = 1; at <= count; at++) {
 		const char *name = sqlite3_bind_parameter_name(stmt, at);
 		const json_t *value = json_array_get(item, (size_t)at);
@@ -215,21 +220,46 @@ static void put_base64(sqlite3_str *out, const unsigned char *data, size_t len)
 	sqlite3_str_appendchar(out, 1, '"');
 }
 
-/* Text that is not UTF-8 can only be sent like a blob. */
-static void put_text(sqlite3_str *out, const char *text, size_t len)
+/* Return: false, with nothing written, if @text is not UTF-8. */
+static bool put_utf8(sqlite3_str *out, const char *text, size_t len)
 {
 	json_t *string = json_stringn(text ? text : "", len);
 
-	if (string)
-		json_dump_callback(string, append, out, JSON_ENCODE_ANY);
-	else
-		put_base64(out, (const unsigned char *)text, len);
+	if (!string)
+		return false;
+	json_dump_callback(string, append, out, JSON_ENCODE_ANY);
 	json_decref(string);
+	return true;
 }
 
+/* A JSON string cannot hold text that is not UTF-8. Before revision 5 that looked like a blob. */
+static void put_text(sqlite3_str *out, const char *text, size_t len)
+{
+	bool marked = xos_vnode_revision() >= 5;
+
+	if (put_utf8(out, text, len))
+		return;
+	sqlite3_str_appendall(out, marked ? "{\"base64\":" : "");
+	put_base64(out, (const unsigned char *)text, len);
+	sqlite3_str_appendall(out, marked ? "}" : "");
+}
+
+/* A name or a message must be a string. If it is not UTF-8, bytes above ASCII become \xNN. */
 static void put_string(sqlite3_str *out, const char *text)
 {
-	put_text(out, text, text ? strlen(text) : 0);
+	sqlite3_str *ascii;
+
+	if (!text || xos_vnode_revision() < 5) {
+		put_text(out, text, text ? strlen(text) : 0);
+		return;
+	}
+	if (put_utf8(out, text, strlen(text)))
+		return;
+	ascii = sqlite3_str_new(NULL);
+	for (const unsigned char *at = (const unsigned char *)text; *at; at++)
+		sqlite3_str_appendf(ascii, *at < 0x80 ? "%c" : "\\x%02x", *at);
+	put_text(out, sqlite3_str_value(ascii), (size_t)sqlite3_str_length(ascii));
+	sqlite3_free(sqlite3_str_finish(ascii));
 }
 
 const char *real_text(double value, char text[static REAL_TEXT_MAX])
@@ -251,7 +281,10 @@ static void put_value(struct batch *b, sqlite3_stmt *stmt, int i)
 {
 	int type = sqlite3_column_type(stmt, i);
 	bool bytes = type == SQLITE_TEXT || type == SQLITE_BLOB;
-	const unsigned char *data = bytes ? sqlite3_column_blob(stmt, i) : NULL;
+	/* The database may store text as UTF-16. */
+	const unsigned char *data = type == SQLITE_TEXT ? sqlite3_column_text(stmt, i) :
+				    bytes		? sqlite3_column_blob(stmt, i) :
+							  NULL;
 	size_t len = bytes ? (size_t)sqlite3_column_bytes(stmt, i) : 0;
 	char real[REAL_TEXT_MAX];
 
@@ -405,11 +438,42 @@ static bool is_transaction(const json_t *list)
 	return false;
 }
 
-static void run(struct batch *b, bool atomic, bool query)
+/*
+ * The results so far may include a COMMIT, or a statement outside of BEGIN and COMMIT, so each
+ * becomes an error. The first also has the cause, because many clients show only that one.
+ */
+static void put_undone(struct batch *b, int err)
 {
+	bool at_end = b->next == json_array_size(b->list);
+	char cause[SQL_ERROR_MAX];
+
+	sqlite3_snprintf(sizeof(cause), cause, "%s", last_error());
+	sqlite3_str_reset(b->out);
+	for (size_t i = 0; i < b->next; i++) {
+		char text[SQL_ERROR_MAX] = "rolled back";
+
+		if (!i && at_end)
+			sqlite3_snprintf(sizeof(text), text, "rolled back: %s", cause);
+		else if (!i)
+			sqlite3_snprintf(sizeof(text), text,
+					 "rolled back, because statement %d failed: %s",
+					 (int)b->next + 1, cause);
+		put_result(b, refuse(err, text));
+	}
+	refuse(err, cause);
+	if (!at_end)
+		put_result(b, err);
+}
+
+static void run(struct batch *b, bool requested, bool query)
+{
+	bool spans = !query && is_transaction(b->list), atomic = requested || spans;
 	int err = atomic ? in_transaction(run_all, b) : 0;
 
-	if (err)
+	b->undone = err && xos_vnode_revision() >= 5;
+	if (err && spans)
+		put_undone(b, err);
+	else if (err)
 		put_result(b, err);
 	for (; !atomic && b->next < json_array_size(b->list); b->next++) {
 		bool alone = !query && is_vacuum(text_of(json_array_get(b->list, b->next)));
@@ -439,6 +503,8 @@ static int reply(struct batch *b)
 							 -ENOMEM;
 
 	sqlite3_free(text);
+	if (err && b->undone)
+		return b->error;
 	if (err)
 		return refuse(-err, "the statements were executed, but their results are too long");
 	xos_vnode_set_header("Content-Type", "application/json");
@@ -467,7 +533,7 @@ int json_request(const struct xos_vnode_request *r, const char *text)
 	if (!err) {
 		b.out = sqlite3_str_new(NULL);
 		b.result = sqlite3_str_new(NULL);
-		run(&b, option(r, "transaction") || (!query && is_transaction(b.list)), query);
+		run(&b, option(r, "transaction"), query);
 		err = reply(&b);
 		/* Over HTTP the status is 200, as with rqlite. The reply has the texts of the errors. */
 		if (!err && b.error && !r->http && xos_vnode_revision() >= 5)

@@ -31,6 +31,8 @@ int check_nul(const char *text, size_t len);
 bool is_vacuum(const char *text);
 int vacuum(void);
 
+constexpr size_t SQL_ERROR_MAX = 512;
+
 /* Fail with this text, or with the error of the connection. */
 int refuse(int err, const char *why);
 int failed(void);
