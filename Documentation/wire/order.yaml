@@ -128,6 +128,8 @@ attribute-sets:
         type: nest
         nested-attributes: order-keep
         doc: For a key that a client chose, from revision 5 of the execution rules.
+      - { name: owner, type: u64, doc: "From revision 5: hash of the name of the user that opens or uses a session." }
+      - { name: print, type: u64, doc: "From revision 5: fingerprint of a request in a session." }
   - name: order-beat-item
     doc: A heartbeat for one group.
     attributes:
@@ -222,6 +224,8 @@ attribute-sets:
         max-len: 65536
         required: true
         doc: Reply to the last request.
+      - { name: owner, type: u64, doc: From the entry that opened the session. }
+      - { name: print, type: u64, doc: From the entry of its last request. }
   - name: order-mark
     doc: Stored - the highest mark seen from another replica.
     attributes:

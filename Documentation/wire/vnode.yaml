@@ -67,7 +67,7 @@ definitions:
       - name: no-session
         doc: There is no such session any more.
       - name: bad
-        doc: Nothing was done; the number does not follow, or the arguments are too long.
+        doc: Nothing was done; the number does not follow, or the arguments are too long. With the error EEXIST, another request of the session had that number. With EACCES, another user opened the session.
       - name: no-group
         doc: There is no such virtual node.
       - name: changes
@@ -234,6 +234,7 @@ messages:
       - { name: first, type: u64, doc: "From a relay to the leader: the value of relay. The leader refuses the call if its key may have been evicted since." }
       - { name: caller, type: u16, doc: "With a client's key: as in order-keep." }
       - { name: own-key, type: flag, doc: "The gateway made the key, so it needs no lifetime." }
+      - { name: owner, type: u64, doc: "With a session, or for a new one: as in order-entry." }
 
   - name: vn-answer
     doc: What became of a vn-call.

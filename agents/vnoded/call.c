@@ -173,11 +173,29 @@ static enum wire_vn_result result_of(enum order_status s)
 		return WIRE_VN_RESULT_NO_SESSION;
 	case ORDER_STALE:
 	case ORDER_GAP:
+	case ORDER_REUSED:
+	case ORDER_NOT_OWNER:
 	case ORDER_BAD:
 	case ORDER_TOO_LARGE:
 		return WIRE_VN_RESULT_BAD;
 	default:
 		return WIRE_VN_RESULT_UNKNOWN;
+	}
+}
+
+static uint32_t error_of(enum order_status s)
+{
+	switch (s) {
+	case ORDER_FORGOTTEN:
+		return EMSGSIZE;
+	case ORDER_KEYS_FULL:
+		return EDQUOT;
+	case ORDER_REUSED:
+		return EEXIST;
+	case ORDER_NOT_OWNER:
+		return EACCES;
+	default:
+		return 0;
 	}
 }
 
@@ -287,10 +305,7 @@ static void ordered(struct order_op *op, enum order_status status, uint64_t inde
 		return;
 	}
 	a.reply_dropped = status == ORDER_FORGOTTEN;
-	if (a.reply_dropped)
-		a.error = EMSGSIZE;
-	if (status == ORDER_KEYS_FULL)
-		a.error = EDQUOT;
+	a.error = error_of(status);
 	if (status == ORDER_OK && call_is_request(c) && !wire_frame_len(reply, &len) &&
 	    len <= reply.len && !wire_vn_reply_decode(bytes_of(reply.data, len), &m)) {
 		a.result = m.result;
@@ -332,6 +347,13 @@ static struct order_keep keep_of(const struct call *c, const struct replica *r)
 				    .caller = c->q.caller };
 }
 
+static struct order_ident ident_of(const struct call *c, const struct replica *r)
+{
+	if (!c->q.owner || !revision_keeps_keys(r, replica_applied(r)))
+		return (struct order_ident){};
+	return (struct order_ident){ c->q.owner, order_print(c->q.operation, c->q.args) };
+}
+
 static enum order_status call_order(struct call *c, struct replica *r)
 {
 	enum order_status status = c->large.bytes ? call_upload(c, r) : ORDER_OK;
@@ -360,7 +382,7 @@ static enum order_status call_order(struct call *c, struct replica *r)
 	c->op.done = ordered;
 	c->op.ctx = c;
 	if (c->q.kind == CALL_SESSION)
-		return order_session_open(r->group, &c->op);
+		return order_session_open(r->group, ident_of(c, r).owner, &c->op);
 	if (call_is_request(c)) {
 		if (!c->large.bytes && !vnode_admit(r->core))
 			return ORDER_BUSY;
@@ -368,6 +390,7 @@ static enum order_status call_order(struct call *c, struct replica *r)
 			return ORDER_TOO_LARGE;
 		q.data = buf_bytes(&b);
 		q.keep = keep_of(c, r);
+		q.ident = ident_of(c, r);
 	}
 	return order_propose(r->group, &q, &c->op);
 }
@@ -483,6 +506,8 @@ void call_send(struct call *c, const struct xos_addr *to)
 		.caller = c->q.caller,
 		.has_caller = has_client_key(c),
 		.own_key = c->q.own_key,
+		.owner = c->q.owner,
+		.has_owner = c->q.owner != 0,
 		.callers = { .v = c->q.chain.v, .n = c->q.chain.n },
 		.has_ended_before = c->q.chain.n,
 		.ended_before = c->q.chain.ended_before,
@@ -562,14 +587,15 @@ static bool call_changes(struct call *c, struct replica *r)
 }
 
 /*
- * Revision 1 knows no HTTP heads or long bodies, and keys have a lifetime only from revision 5.
+ * Revision 1 knows no HTTP heads or long bodies, and only from revision 5 do keys have a lifetime
+ * and sessions an owner.
  * Return: true while the leader moves the group on.
  */
 static bool call_too_new(struct call *c, struct replica *r)
 {
 	bool needs_secret = (c->q.http.len || c->q.extended) && !vnode_keyed(r->core);
 
-	if (!needs_secret && !(has_client_key(c) && revision_pending(r)))
+	if (!needs_secret && !((has_client_key(c) || c->q.owner) && revision_pending(r)))
 		return false;
 	call_settle(c, &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_BUSY });
 	return true;
@@ -634,6 +660,7 @@ static void call_try(void *ctx)
 	/* what was asked of a leader before is of no interest any more: nothing may begin it again */
 	c->sent = false;
 	a.result = result_of(s);
+	a.error = error_of(s);
 	if (c->ordered)
 		c->large.term = 0;
 	else if (!c->large.bytes || s != ORDER_BUSY || !call_upload_waits(c))
@@ -709,6 +736,7 @@ void call_from_peer(struct vnoded *d, const struct env_peer *from, const struct 
 				  .group = m->group,
 				  .session = m->session,
 				  .number = m->number,
+				  .owner = m->owner,
 				  .caller = m->caller,
 				  .own_key = m->own_key,
 				  .operation = m->operation,

@@ -39,7 +39,7 @@ bool revision_pending(const struct replica *r);
 /* At the leader: may a vnoded that implements @revision become a member? */
 bool revision_admits(const struct replica *r, uint32_t revision);
 
-/* Do the keys that clients choose get a lifetime in all entries after @index? */
+/* Do clients' keys get a lifetime, and their sessions an owner, in all entries after @index? */
 bool revision_keeps_keys(const struct replica *r, uint64_t index);
 
 #endif

@@ -146,13 +146,14 @@ static void call(struct vnoded *d, struct control_client *client, const struct w
 				  .number = m->has_number ? m->number : 0,
 				  .operation = m->operation,
 				  .args = m->args };
+	const struct bytes user = bytes_str(control_client_user(client)->name);
 
 	if (q.session & ORDER_KEY) {
-		const struct bytes user = bytes_str(control_client_user(client)->name);
-
 		q.caller = order_caller(user);
 		if (control_client_mapped(client))
 			q.session = key_of_user(user, m);
+	} else if (q.session) {
+		q.owner = order_owner(user);
 	}
 	vctl_call_named(d, client, m->seq, m->name, &q);
 }
@@ -168,7 +169,8 @@ static void read_only(struct vnoded *d, struct control_client *client,
 static void session(struct vnoded *d, struct control_client *client,
 		    const struct wire_vctl_session *m)
 {
-	struct call_request q = { .kind = CALL_SESSION };
+	const struct bytes user = bytes_str(control_client_user(client)->name);
+	struct call_request q = { .kind = CALL_SESSION, .owner = order_owner(user) };
 
 	vctl_call_named(d, client, m->seq, m->name, &q);
 }

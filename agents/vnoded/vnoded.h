@@ -363,6 +363,7 @@ struct call_chain {
  * @group: group
  * @session: of the client, 0 without
  * @number: in the session
+ * @owner: with a session or for a new one, from order_owner()
  * @caller: with a key, from order_caller()
  * @own_key: the gateway made the key, and needs it only until it has sent the reply
  * @operation: of CALL_REQUEST, CALL_READ
@@ -378,6 +379,7 @@ struct call_request {
 	uint64_t group;
 	uint64_t session;
 	uint64_t number;
+	uint64_t owner;
 	uint16_t caller;
 	bool own_key;
 	struct bytes operation;

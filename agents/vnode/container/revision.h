@@ -11,9 +11,10 @@
  * @REVISION_SQLITE: the SQLite service reloads a changed schema, stores no connection state and
  *	takes one lock; empty requests that pass a switch also keep their place after it;
  *	nanosleep() leaves its second argument alone
- * @REVISION_KEYS: release 0.5.0; the idempotency keys of clients have a lifetime; the SQLite
- *	service binds every string as text, escapes values and keeps reals exact in its rows, checks
- *	a file that it loads, runs a list with BEGIN as one transaction, and refuses open savepoints
+ * @REVISION_KEYS: release 0.5.0; the idempotency keys of clients have a lifetime; sessions
+ *	have an owner, and their requests a fingerprint; the SQLite service binds every string as
+ *	text, escapes values and keeps reals exact in its rows, checks a file that it loads, runs a
+ *	list with BEGIN as one transaction, and refuses open savepoints and surplus parameters
  */
 enum vnode_revision {
 	REVISION_FIRST = 1,

@@ -187,7 +187,12 @@ static enum order_status may_propose(struct order_group *g, size_t bytes, enum o
 void order_append_own(struct order_group *g, uint8_t kind, const struct order_request *r)
 {
 	struct oentry e = {
-		.term = g->term, .session = r->session, .seq = r->seq, .keep = r->keep, .kind = kind
+		.term = g->term,
+		.session = r->session,
+		.seq = r->seq,
+		.ident = r->ident,
+		.keep = r->keep,
+		.kind = kind,
 	};
 
 	e.time = oclock_stamp(g);
@@ -213,6 +218,7 @@ static enum order_status propose(struct order_group *g, uint8_t kind, const stru
 	op->index = g->log.last;
 	op->session = r->session;
 	op->seq = r->seq;
+	op->ident = r->ident;
 	return ORDER_OK;
 }
 
@@ -228,14 +234,16 @@ uint64_t order_append(struct order_group *g, struct bytes data)
 	return g->log.last;
 }
 
-enum order_status order_session_open(struct order_group *g, struct order_op *op)
+enum order_status order_session_open(struct order_group *g, uint64_t owner, struct order_op *op)
 {
-	return propose(g, WIRE_ORDER_KIND_SESSION, &(struct order_request){ 0 }, op);
+	return propose(g, WIRE_ORDER_KIND_SESSION, &(struct order_request){ .ident.owner = owner },
+		       op);
 }
 
 enum order_status order_propose(struct order_group *g, const struct order_request *r,
 				struct order_op *op)
 {
+	enum order_status status;
 	struct orequest last;
 
 	if (!g->open)
@@ -248,6 +256,9 @@ enum order_status order_propose(struct order_group *g, const struct order_reques
 			     &last) ||
 	    last.state == OSESSION_NEW)
 		return propose(g, WIRE_ORDER_KIND_DATA, r, op);
+	status = session_check(session_find(g, r->session), r->seq, r->ident);
+	if (status != ORDER_OK)
+		return status;
 	if (r->session & ORDER_KEY && r->seq != last.seq)
 		return ORDER_STALE;
 	if (r->seq > last.seq)
@@ -267,13 +278,26 @@ enum order_status order_propose(struct order_group *g, const struct order_reques
 
 /* --- applying -------------------------------------------------------------------- */
 
+/*
+ * An operation whose entry has not been applied may be another request with the same number.
+ * Unless the session shows that it is not, its own entry decides.
+ */
+static bool takes_reply(const struct order_op *op)
+{
+	const struct osession *s;
+
+	if (op->state != OOP_APPLY || !op->ident.print)
+		return op->state == OOP_APPLY || op->state == OOP_REPLY;
+	s = session_find(op->group, op->session);
+	return s && s->seq == op->seq && session_check(s, op->seq, op->ident) == ORDER_OK;
+}
+
 static struct order_op *op_of_request(struct order_group *g, uint64_t session, uint64_t seq)
 {
 	struct order_op *op;
 
 	cds_list_for_each_entry(op, &g->ops, node) {
-		if ((op->state == OOP_APPLY || op->state == OOP_REPLY) && op->session == session &&
-		    op->seq == seq)
+		if (op->session == session && op->seq == seq && takes_reply(op))
 			return op;
 	}
 	return NULL;
@@ -311,11 +335,15 @@ void order_reply(struct order_group *g, uint64_t session, uint64_t seq, struct b
 }
 
 /* What becomes of a request with a session; ORDER_BUSY: the service is. */
-static enum order_status apply_request(struct order_group *g, const struct order_entry *e)
+static enum order_status apply_request(struct order_group *g, const struct order_entry *e,
+				       struct order_ident ident)
 {
 	struct osession *s = session_find(g, e->session), was;
+	enum order_status status = session_check(s, e->seq, ident);
 	bool key = e->session & ORDER_KEY;
 
+	if (status != ORDER_OK)
+		return status;
 	if (!s && key)
 		s = session_open_key(g, e->session, e->index);
 	if (!s)
@@ -331,6 +359,7 @@ static enum order_status apply_request(struct order_group *g, const struct order
 		return ORDER_GAP;
 	was = *s;
 	s->seq = e->seq;
+	s->ident.print = ident.print;
 	s->state = OSESSION_WORKING;
 	if (g->service->apply(g->ctx, e))
 		return ORDER_OK;
@@ -351,7 +380,7 @@ static enum order_status apply_keyed(struct order_group *g, const struct order_e
 		return r.seq == e->seq ? ORDER_OK : ORDER_STALE;
 	}
 	if (!keep->seconds || session_find(g, e->session))
-		return apply_request(g, e);
+		return apply_request(g, e, (struct order_ident){});
 	if (!keytab_admits(t, keep, e->time_ns)) {
 		g->o->stats.keys_refused++;
 		return ORDER_KEYS_FULL;
@@ -378,7 +407,7 @@ static enum order_status apply_data(struct order_group *g, const struct oentry *
 	if (e->session & ORDER_KEY && e->seq && g->o->cfg.keytab.capacity)
 		return apply_keyed(g, &shown, &e->keep);
 	if (e->session)
-		return apply_request(g, &shown);
+		return apply_request(g, &shown, e->ident);
 	return g->service->apply(g->ctx, &shown) ? ORDER_OK : ORDER_BUSY;
 }
 
@@ -420,7 +449,7 @@ static bool apply_one(struct order_group *g)
 	if (e->kind == WIRE_ORDER_KIND_DATA)
 		status = apply_data(g, e, index);
 	else if (e->kind == WIRE_ORDER_KIND_SESSION)
-		session_open(g, index);
+		session_open(g, index, e->ident.owner);
 	else if (e->kind == WIRE_ORDER_KIND_MEMBERS)
 		apply_members(g, e, index);
 	if (status == ORDER_BUSY)

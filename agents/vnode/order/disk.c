@@ -185,7 +185,7 @@ static uint32_t take_entries(struct order_group *g, struct wire_order_record *r)
 	     i++, n++) {
 		const struct oentry *e = olog_at(&g->log, i);
 
-		bytes += e->len + (e->keep.seconds ? 112 : 80);
+		bytes += e->len + (e->keep.seconds || e->ident.owner || e->ident.print ? 112 : 80);
 		if (n && bytes > ORDER_RECORD_BYTES)
 			break;
 		v[n] = olog_to_wire(&g->log, e);

@@ -40,3 +40,8 @@ uint16_t order_caller(struct bytes user)
 {
 	return (uint16_t)hash_two(user, bytes_of(NULL, 0));
 }
+
+uint64_t order_owner(struct bytes user)
+{
+	return hash_two(user, bytes_of(NULL, 0)) | 1;
+}

@@ -35,4 +35,7 @@ uint64_t order_print(struct bytes operation, struct bytes args);
 /* Whose share of the keys a user's requests take. Two names have the same with a chance of 2^-16. */
 uint16_t order_caller(struct bytes user);
 
+/* The owner of the sessions that a user opens; not 0. */
+uint64_t order_owner(struct bytes user);
+
 #endif

@@ -38,6 +38,10 @@ struct wire_order_entry olog_to_wire(const struct olog *l, const struct oentry *
 		.data = olog_data(l, e),
 		.keep = { e->keep.seconds, e->keep.limit, e->keep.caller },
 		.has_keep = e->keep.seconds != 0,
+		.owner = e->ident.owner,
+		.has_owner = e->ident.owner != 0,
+		.print = e->ident.print,
+		.has_print = e->ident.print != 0,
 	};
 }
 
@@ -50,6 +54,7 @@ struct oentry olog_from_wire(const struct wire_order_entry *in)
 		.session = in->session,
 		.seq = in->seq,
 		.keep = { in->keep.seconds, in->keep.limit, in->keep.caller },
+		.ident = { in->owner, in->print },
 	};
 }
 

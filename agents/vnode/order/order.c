@@ -422,6 +422,8 @@ const char *order_status_name(enum order_status status)
 		[ORDER_BAD] = "that cannot be",
 		[ORDER_CLOSED] = "the group is closed",
 		[ORDER_KEYS_FULL] = "the caller has too many idempotency keys",
+		[ORDER_REUSED] = "the number was used for another request of the session",
+		[ORDER_NOT_OWNER] = "the session belongs to another user",
 	};
 
 	return status < ORDER_STATUSES ? names[status] : "unknown";

@@ -57,6 +57,8 @@ struct order_group;
  * @ORDER_BAD: arguments that cannot be right; nothing was done
  * @ORDER_CLOSED: the group is closed or its disk has failed
  * @ORDER_KEYS_FULL: the caller has used up its share of the keys; nothing was done
+ * @ORDER_REUSED: another request of the session had that number; nothing was done
+ * @ORDER_NOT_OWNER: another user has opened the session; nothing was done
  * @ORDER_STATUSES: how many there are
  */
 enum order_status {
@@ -74,6 +76,8 @@ enum order_status {
 	ORDER_BAD,
 	ORDER_CLOSED,
 	ORDER_KEYS_FULL,
+	ORDER_REUSED,
+	ORDER_NOT_OWNER,
 	ORDER_STATUSES
 };
 
@@ -317,6 +321,19 @@ struct order_stats {
 };
 
 /**
+ * struct order_ident - distinguishes a repeated request of a session from another with its number
+ * @owner: from order_owner()
+ * @print: from order_print()
+ *
+ * A member that is 0 is unknown, and matches any value. Release 0.4.0 ignores both, so no
+ * replica may run it when the first one is proposed.
+ */
+struct order_ident {
+	uint64_t owner;
+	uint64_t print;
+};
+
+/**
  * struct order_op - a proposal, a read or a change that is under way
  * @done: called once, never from inside the call that began it.
  *	@index: place of the entry, or the index that a read may see (it is
@@ -328,6 +345,7 @@ struct order_stats {
  * @index: of order
  * @session: of order
  * @seq: of order
+ * @ident: of order
  * @round: of order
  * @status: of order
  * @state: of order
@@ -343,6 +361,7 @@ struct order_op {
 	uint64_t index;
 	uint64_t session;
 	uint64_t seq;
+	struct order_ident ident;
 	uint64_t round;
 	uint8_t status;
 	uint8_t state;
@@ -378,6 +397,7 @@ struct order_keep {
  * @data: contents, copied; at most ORDER_DATA_MAX
  * @room: how much room it may use
  * @keep: for a key
+ * @ident: for a session
  *
  * For a single request that shall take effect once there need be no session: @session is
  * then ORDER_KEY and 63 bits that the client keeps for this request alone, and @seq a print
@@ -391,6 +411,7 @@ struct order_request {
 	struct bytes data;
 	enum order_room room;
 	struct order_keep keep;
+	struct order_ident ident;
 };
 
 /**
@@ -673,11 +694,12 @@ void order_resume(struct order_group *g);
 /**
  * order_session_open() - order a new session; at the leader
  * @g: group
+ * @owner: as in &struct order_ident
  * @op: ends with @index, which is the number of the session
  *
  * Return: ORDER_OK: @op->done follows; else it does not.
  */
-enum order_status order_session_open(struct order_group *g, struct order_op *op);
+enum order_status order_session_open(struct order_group *g, uint64_t owner, struct order_op *op);
 
 /**
  * order_propose() - order a request; at the leader

@@ -288,7 +288,9 @@ void ops_tell(struct order *o);
 struct osession *session_find(const struct order_group *g, uint64_t id);
 /* The last request of a session, or that of a key which has not expired at @time_ns. */
 bool session_request(struct order_group *g, uint64_t id, uint64_t time_ns, struct orequest *out);
-void session_open(struct order_group *g, uint64_t id);
+void session_open(struct order_group *g, uint64_t id, uint64_t owner);
+/* Return: ORDER_NOT_OWNER, ORDER_REUSED, or ORDER_OK, also if @s is NULL. */
+enum order_status session_check(const struct osession *s, uint64_t seq, struct order_ident ident);
 /* Start the key table at the first entry with a lifetime, and give that to the present keys. */
 void session_move_keys(struct order_group *g, const struct order_keep *keep, uint64_t time_ns);
 /* Remember a key that is not there, at the entry with index @used. */

@@ -91,7 +91,7 @@ static struct osession *insert(struct order_group *g, uint64_t id, uint64_t used
 	return s;
 }
 
-void session_open(struct order_group *g, uint64_t id)
+void session_open(struct order_group *g, uint64_t id, uint64_t owner)
 {
 	uint32_t n = opened(g);
 
@@ -99,7 +99,21 @@ void session_open(struct order_group *g, uint64_t id)
 	xassert(!n || g->sessions.v[n - 1].id < id);
 	if (n == g->o->cfg.sessions_max)
 		evict(g, 0, n);
-	insert(g, id, id);
+	insert(g, id, id)->ident.owner = owner;
+}
+
+static bool conflicts(uint64_t a, uint64_t b)
+{
+	return a && b && a != b;
+}
+
+enum order_status session_check(const struct osession *s, uint64_t seq, struct order_ident ident)
+{
+	if (s && conflicts(s->ident.owner, ident.owner))
+		return ORDER_NOT_OWNER;
+	if (s && s->seq == seq && conflicts(s->ident.print, ident.print))
+		return ORDER_REUSED;
+	return ORDER_OK;
 }
 
 struct osession *session_open_key(struct order_group *g, uint64_t key, uint64_t used)
@@ -141,8 +155,8 @@ uint32_t session_save(const struct order_group *g, uint32_t at, uint32_t bytes,
 	for (; at + n < g->sessions.n; n++) {
 		const struct osession *s = &g->sessions.v[at + n];
 
-		/* Numbers and headers of attributes take less than 80 bytes. */
-		used += 80 + s->reply_len;
+		/* Numbers and headers of attributes take less than 112 bytes. */
+		used += 112 + s->reply_len;
 		if (n && used > bytes)
 			break;
 		v[n] = (struct wire_order_session){
@@ -151,6 +165,10 @@ uint32_t session_save(const struct order_group *g, uint32_t at, uint32_t bytes,
 			.used = s->used,
 			.state = s->state,
 			.reply = bytes_of(s->reply, s->reply_len),
+			.owner = s->ident.owner,
+			.has_owner = s->ident.owner != 0,
+			.print = s->ident.print,
+			.has_print = s->ident.print != 0,
 		};
 	}
 	return n;
@@ -173,6 +191,7 @@ int session_load(struct order_group *g, const struct wire_order_session_list *li
 			return -EPROTO;
 		*s = (struct osession){ .id = in.id, .seq = in.seq, .reply = s->reply };
 		s->used = in.used;
+		s->ident = (struct order_ident){ in.owner, in.print };
 		s->state = in.state;
 		s->reply_len = (uint32_t)in.reply.len;
 		if (in.reply.len)

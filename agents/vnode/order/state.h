@@ -18,6 +18,7 @@
  * @session: session, or 0
  * @seq: number in the session
  * @wal: record of the append log that it was written with last; 0 not yet
+ * @ident: of a new session, or of a request in one
  * @keep: rules for a new key
  * @len: bytes of contents
  * @kind: enum wire_order_kind
@@ -29,6 +30,7 @@ struct oentry {
 	uint64_t session;
 	uint64_t seq;
 	uint64_t wal;
+	struct order_ident ident;
 	struct order_keep keep;
 	uint32_t len;
 	uint8_t kind;
@@ -122,6 +124,7 @@ struct oprogress {
  * @id: index of the entry that opened it, or the key
  * @seq: its last request, or the print of the key's
  * @used: index of the entry that used it last
+ * @ident: the user that opened the session, and the fingerprint of its last request
  * @reply: remembered reply, cfg.reply_max bytes
  * @reply_len: bytes of it
  * @state: enum osession_state
@@ -130,6 +133,7 @@ struct osession {
 	uint64_t id;
 	uint64_t seq;
 	uint64_t used;
+	struct order_ident ident;
 	uint8_t *reply;
 	uint32_t reply_len;
 	uint8_t state;

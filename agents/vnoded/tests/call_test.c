@@ -41,6 +41,7 @@ static struct world {
 	/* the last proposal */
 	struct order_op *op;
 	struct order_keep keep;
+	struct order_ident ident;
 	uint32_t proposals;
 	uint32_t changes;
 	/* the last call that was sent to another vnoded */
@@ -100,10 +101,11 @@ enum order_status order_propose(struct order_group *g, const struct order_reques
 	w.proposals++;
 	w.op = op;
 	w.keep = r->keep;
+	w.ident = r->ident;
 	return ORDER_OK;
 }
 
-enum order_status order_session_open(struct order_group *g, struct order_op *op)
+enum order_status order_session_open(struct order_group *g, uint64_t owner, struct order_op *op)
 {
 	return ORDER_NOT_LEADER;
 }
@@ -458,6 +460,25 @@ static void test_only_client_keys_get_a_lifetime(void **state)
 	assert_int_equal(w.keep.seconds, 0);
 }
 
+static void test_sessions_are_checked_from_revision_5(void **state)
+{
+	struct call_request q = { .kind = CALL_REQUEST,
+				  .group = GROUP,
+				  .session = 4,
+				  .number = 1,
+				  .owner = 7,
+				  .operation = bytes_str("add") };
+
+	role(true, 1);
+	w.revised = UINT64_MAX;
+	call_begin(&w.d, &q, done, NULL);
+	assert_int_equal(w.proposals, 1);
+	assert_true(!w.ident.owner && !w.ident.print);
+	w.revised = 0;
+	call_begin(&w.d, &q, done, NULL);
+	assert_true(w.ident.owner == 7 && w.ident.print);
+}
+
 /* Call through the first of two members. Only the second one responds afterwards. */
 static void relay_and_lose_member(uint64_t key)
 {
@@ -650,6 +671,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_key_with_lifetime_is_sent_again, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_only_client_keys_get_a_lifetime, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_sessions_are_checked_from_revision_5, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_relay_without_key_waits, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_relay_with_key_moves_on, setup, teardown),

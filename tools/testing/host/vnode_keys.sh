@@ -51,6 +51,13 @@ is "$(jq -r .executed "$d/body")" no "and nothing is executed"
 is "$(for n in $(seq 9); do call 1 till "local-$n" add 0; done | tail -n 1)" "1100 29" "another user gets its share"
 matches "$(call 1 till local-10 add 1)" 'too many idempotency keys; not executed' "and no more"
 
+in_session() { ctl "$1" -w 60000 vnode call db session "$session" 1 sql "$2"; }
+follower=$(($(await_leader db) % 3 + 1))
+session=$(ctl $follower -w 60000 vnode session db)
+wait_until 60 in_session $follower 'SELECT 1' >"$d/out"
+run_fail_with 'used for another request' "a forwarded request with a used number of a session is refused" \
+	in_session $follower 'SELECT 2'
+
 long="CREATE TABLE t(v); SELECT hex(zeroblob(5000))"
 is "$(post 1 db/sql long "$long" | cut -c1-6)" "200 00" "a long reply is delivered"
 matches "$(post 2 db/sql long "$long")" '^410 .*no longer stored' "a repetition is told that it is not stored"

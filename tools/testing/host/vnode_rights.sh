@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 25
+plan 28
 
 NODES=1 NET=38
 adds=0
@@ -59,6 +59,10 @@ run_ok "it deploys an installed service" wait_until 60 operator 12345 vnode depl
 install -m 644 "$build/lib/vn-counter.so" "$d/own.so"
 run_fail_with 'only root' "but not its own code" operator 12345 vnode deploy web-4 "$d/own.so" replicas 1
 run_ok "calling is no change" wait_until 30 operator 12345 vnode call root-1 get
+session=$(operator 12345 vnode session root-1)
+is "$(operator 12345 vnode call root-1 session "$session" 1 add 5)" "5 1" "it uses its session"
+run_fail_with 'used for another request' "but no number twice" operator 12345 vnode call root-1 session "$session" 1 add 6
+run_fail_with 'belongs to another user' "and no other user does" operator 12346 vnode call root-1 session "$session" 1 add 5
 run_ok "who is not named may all" make_one 12346 mail-1
 run_ok "until a rule is for all" ctl 1 acl add @operator place none
 run_fail_with 'rules of the grid do not allow' "then nothing" make_one 12346 mail-2

@@ -30,7 +30,7 @@ static const char *const result_texts[] = {
 	"no replica leads",
 	"the outcome is unknown: the request may have been executed",
 	"too many requests are in progress; not executed, try again",
-	"the session does not exist or was evicted; open a new one",
+	"the session does not exist or was evicted; an earlier attempt may have been executed. Open a new one",
 	"the request number is out of sequence; not executed",
 	"there is no such virtual node",
 	"the operation is not declared read-only; not executed",
@@ -270,6 +270,14 @@ static int judge(int status, const struct wire_vctl_reply *m)
 		return fail(
 			EXIT_REFUSED,
 			"this user has too many idempotency keys; not executed. Wait until some expire, or raise vnoded.vnode.idempotency-keys");
+	if (m->result == WIRE_VN_RESULT_BAD && m->error == EEXIST)
+		return fail(
+			EXIT_REFUSED,
+			"the request number was used for another request; not executed. Use the next number");
+	if (m->result == WIRE_VN_RESULT_BAD && m->error == EACCES)
+		return fail(
+			EXIT_REFUSED,
+			"the session belongs to another user; not executed. Open one with 'xosctl vnode session'");
 	if (m->reply_dropped)
 		return fail(EXIT_REFUSED,
 			    "the request was executed earlier, and its reply is no longer stored");

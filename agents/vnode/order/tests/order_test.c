@@ -434,7 +434,7 @@ static bool command_of_node(const char *name, struct node *n, const char *text, 
 	else if (!strcmp(name, "request"))
 		propose(n, (uint64_t)a, (uint64_t)b, "r");
 	else if (!strcmp(name, "session"))
-		begun(order_session_open(n->g, free_op()));
+		begun(order_session_open(n->g, 0, free_op()));
 	else if (!strcmp(name, "read"))
 		begun(order_read(n->g, free_op()));
 	else if (!strcmp(name, "transfer"))

@@ -376,11 +376,13 @@ static void test_diverged_replica_stops_applying(void **state)
 	assert_string_equal(rig.applied, "a");
 }
 
+constexpr uint64_t OWNER = 7;
+
 static uint64_t open_session(void)
 {
 	struct call c;
 
-	assert_int_equal(order_session_open(rig.g, op_of(&c)), ORDER_OK);
+	assert_int_equal(order_session_open(rig.g, OWNER, op_of(&c)), ORDER_OK);
 	pass(SOON_MS);
 	assert_true(c.succeeded);
 	return c.index;
@@ -408,20 +410,66 @@ static void test_repeated_request_applies_once(void **state)
 	assert_string_equal(rig.applied, "a");
 }
 
-static void test_request_key_survives_snapshot(void **state)
+static void restart_from_snapshot()
 {
 	size_t taken;
 
-	start_leading(1);
-	request(ORDER_KEY | 5, "a");
 	assert_int_equal(order_snapshot_begin(rig.g), ORDER_OK);
 	assert_int_equal(order_snapshot_write(rig.g, bytes_str(rig.applied), &taken), ORDER_OK);
 	order_snapshot_end(rig.g);
 	pass(SOON_MS);
 	restart();
 	win_election();
+}
+
+static void test_request_key_survives_snapshot(void **state)
+{
+	start_leading(1);
+	request(ORDER_KEY | 5, "a");
+	restart_from_snapshot();
 	request(ORDER_KEY | 5, "a");
 	assert_string_equal(rig.applied, "a");
+}
+
+static enum order_status outcome(struct order_request r)
+{
+	struct call c;
+
+	return propose(&c, r) ?: c.status;
+}
+
+static void check_refusals(struct order_request a, struct order_request b)
+{
+	assert_int_equal(outcome(a), ORDER_OK);
+	assert_int_equal(outcome(b), ORDER_REUSED);
+	a.ident.owner++;
+	assert_int_equal(outcome(a), ORDER_NOT_OWNER);
+	a.seq++;
+	assert_int_equal(outcome(a), ORDER_NOT_OWNER);
+	assert_string_equal(rig.applied, "a");
+}
+
+static void test_session_refuses_other_requests(void **state)
+{
+	struct order_request a = { .seq = 1, .data = bytes_str("a"), .ident = { OWNER, 'a' } };
+	struct order_request b = { .seq = 1, .data = bytes_str("b"), .ident = { OWNER, 'b' } };
+	struct call first;
+
+	start_leading(1);
+	a.session = b.session = open_session();
+	/* Both are in the log before either is applied. */
+	assert_int_equal(order_propose(rig.g, &a, op_of(&first)), ORDER_OK);
+	assert_int_equal(outcome(b), ORDER_REUSED);
+	assert_true(first.succeeded);
+	check_refusals(a, b);
+	restart();
+	win_election();
+	check_refusals(a, b);
+	restart_from_snapshot();
+	check_refusals(a, b);
+	b.seq++;
+	assert_int_equal(outcome(b), ORDER_OK);
+	assert_string_equal(rig.applied, "ab");
 }
 
 /* All replicas must evict the same session, so the log alone decides: the least recently used. */
@@ -564,6 +612,7 @@ int main(void)
 		SCENARIO(test_diverged_replica_stops_applying),
 		SCENARIO(test_repeated_request_applies_once),
 		SCENARIO(test_request_key_survives_snapshot),
+		SCENARIO(test_session_refuses_other_requests),
 		SCENARIO(test_eviction_follows_log),
 		SCENARIO(test_full_log_keeps_reserve),
 		SCENARIO(test_second_leader_is_dropped),

@@ -132,7 +132,7 @@ static void ask(struct user *u, struct app *a)
 	}
 	host_enter(a->host);
 	if (u->opening)
-		status = order_session_open(a->g, &u->op);
+		status = order_session_open(a->g, 0, &u->op);
 	else if (u->kind == HISTORY_PUT)
 		status = order_propose(a->g, &r, &u->op);
 	else
