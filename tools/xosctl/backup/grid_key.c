@@ -83,7 +83,7 @@ bool grid_is_upgraded()
 }
 
 /* If two machines do this at once, the grid keeps both keys. */
-static int make_key(const struct desired_state *s)
+static int make_key(const struct desired_state *s, bool upgraded)
 {
 	struct desired_change c = { .kind = DESIRED_BACKUP_KEY };
 	char recipient[AGE_RECIPIENT_SIZE];
@@ -95,7 +95,7 @@ static int make_key(const struct desired_state *s)
 		return status;
 	value = scratch_alloc(AT_TEXT + key.len);
 	be64_store(value, max_u64((uint64_t)time(nullptr), made_at(grid_key_current(s)) + 1));
-	value[AT_FLAGS] = grid_is_upgraded() ? 0 : KEY_PROVISIONAL;
+	value[AT_FLAGS] = upgraded ? 0 : KEY_PROVISIONAL;
 	memcpy(value + AT_TEXT, key.data, key.len);
 	c.name = recipient;
 	c.value = bytes_of(value, AT_TEXT + key.len);
@@ -103,16 +103,21 @@ static int make_key(const struct desired_state *s)
 	return desired_write(&c, 1, nullptr);
 }
 
-int grid_key_ensure(const struct desired_state *s)
+static int provide_key(const struct desired_state *s, bool renew)
 {
 	const struct desired_entry *key = grid_key_current(s);
 	bool upgraded;
 	int status;
 
-	if (key && !has_flag(key, KEY_PROVISIONAL))
+	if (key && !renew && !has_flag(key, KEY_PROVISIONAL))
 		return EXIT_OK;
 	status = grid_read_upgraded(&upgraded);
-	return status || (key && !upgraded) ? status : make_key(s);
+	return status || (key && !renew && !upgraded) ? status : make_key(s, upgraded);
+}
+
+int grid_key_ensure(const struct desired_state *s)
+{
+	return provide_key(s, false);
 }
 
 bool grid_key_needs_export(const struct desired_state *s)
@@ -208,7 +213,7 @@ static int export_keys(const char *path, bool renew)
 	int status = desired_read_latest(&s) ?: stream_check_binary(path);
 
 	status = status ?: check_replaceable(path, keys_text(s));
-	status = status ?: renew ? make_key(s) : grid_key_ensure(s);
+	status = status ?: provide_key(s, renew);
 	status = status ?: desired_read_latest(&s) ?: write_keys(path, keys_text(s));
 	status = status ?: mark_exported(s);
 	if (status != EXIT_OK)

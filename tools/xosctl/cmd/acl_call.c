@@ -99,14 +99,10 @@ static struct bytes rule_of(struct bytes word, bool upgraded)
 	return is_name(word) && upgraded ? with_end(word, CALL_NAME_END) : word;
 }
 
-int acl_calls_resolve(struct bytes *words, uint32_t n)
+void acl_calls_resolve(struct bytes *words, uint32_t n, bool upgraded)
 {
-	bool upgraded = false;
-	int status = n ? grid_read_upgraded(&upgraded) : EXIT_OK;
-
-	for (uint32_t i = 0; i < n && status == EXIT_OK; i++)
+	for (uint32_t i = 0; i < n; i++)
 		words[i] = rule_of(words[i], upgraded);
-	return status;
 }
 
 struct bytes acl_call_word(struct bytes rule)
@@ -261,8 +257,11 @@ static int try_change(void *ctx)
 static int change(const char *who, enum call_change op, struct bytes prefix)
 {
 	struct call_edit c = { who, op, prefix };
+	bool upgraded = false;
+	int status = prefix.len ? grid_read_upgraded(&upgraded) : EXIT_OK;
 
-	return acl_calls_resolve(&c.rule, prefix.len > 0) ?: retry(try_change, &c);
+	c.rule = rule_of(prefix, upgraded);
+	return status ?: retry(try_change, &c);
 }
 
 int acl_call_change(const char *who, struct bytes prefix, bool add)

@@ -26,8 +26,11 @@ constexpr char CALL_PREFIX_END = '*';
 /* Unescape the word after "call", in place, for acl_calls_resolve() and acl_call_change(). */
 int acl_call_parse(char *text, struct bytes *word);
 
-/* Replace @n words after "call" by their rules. One is a prefix only if it is empty or ends in punctuation. */
-int acl_calls_resolve(struct bytes *words, uint32_t n);
+/*
+ * Replace @n words after "call" by their rules. @upgraded is from grid_read_upgraded(). With it, a word is a
+ * prefix only if it is empty or ends in punctuation.
+ */
+void acl_calls_resolve(struct bytes *words, uint32_t n, bool upgraded);
 /* The reverse. A final asterisk of @rule itself is not escaped. */
 struct bytes acl_call_word(struct bytes rule);
 /* Print @rule as "prefix" in JSON, and as its word in text. */

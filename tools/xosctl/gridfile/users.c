@@ -13,6 +13,7 @@
 #include <common/secure/pki/authority.h>
 #include <grid/desired/vnode_spec.h>
 
+#include "backup/grid_key.h"
 #include "cmd/acl_call.h"
 #include "cmd/cmd.h"
 #include "identity/user.h"
@@ -232,7 +233,7 @@ static bool file_has(const struct plan *p, const struct section *section, struct
 }
 
 static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules *rules,
-		     const struct valid_credentials *valid)
+		     const struct valid_credentials *valid, bool upgraded)
 {
 	const struct user_view view = { p->state, NULL };
 	struct user_args u = { .name = t->key };
@@ -240,9 +241,9 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 	const struct wire_identity_user value = { .call = { .v = u.calls, .n = u.calls_n } };
 	struct step *s;
 
-	status = status ?: acl_calls_resolve(u.calls, u.calls_n);
 	if (status != EXIT_OK)
 		return status;
+	acl_calls_resolve(u.calls, u.calls_n, upgraded);
 	s = store_encoded(p, DESIRED_USER, u.name, &wire_identity_user_set, &value);
 	if (!user_exists(valid, u.name)) {
 		s->changes = true;
@@ -279,10 +280,11 @@ static int plan_users(struct plan *p, const struct doc *t)
 	const struct valid_credentials valid = credentials_of(p->state);
 	const struct user_view view = { p->state, NULL };
 	const struct acl_rules *rules = NULL;
-	int status = t->n ? acl_rules_get(&rules) : EXIT_OK;
+	bool upgraded = false;
+	int status = t->n ? acl_rules_get(&rules) ?: grid_read_upgraded(&upgraded) : EXIT_OK;
 
 	doc_for_each(child, t)
-		status = status ?: plan_user(p, child, rules, &valid);
+		status = status ?: plan_user(p, child, rules, &valid, upgraded);
 	desired_for_each(e, p->state, DESIRED_USER) {
 		if (plan_prunes(p, e->kind, e->name) &&
 		    (user_exists(&valid, e->name) ||
@@ -341,7 +343,8 @@ static int plan_calls(struct plan *p, const struct user_args *u, const struct ac
 static int plan_acl(struct plan *p, const struct doc *t)
 {
 	const struct acl_rules *rules = NULL;
-	int status = t->n ? acl_rules_get(&rules) : EXIT_OK;
+	bool upgraded = false;
+	int status = t->n ? acl_rules_get(&rules) ?: grid_read_upgraded(&upgraded) : EXIT_OK;
 
 	doc_for_each(child, t) {
 		struct user_args u = { .name = child->key };
@@ -350,9 +353,8 @@ static int plan_acl(struct plan *p, const struct doc *t)
 		if (!u.calls_n && grants(&u) && !u.inherit &&
 		    acl_calls_need_none(p->state, u.name, false))
 			u.calls[u.calls_n++] = bytes_str(CALL_NONE);
-		status = status					       ?:
-				 acl_calls_resolve(u.calls, u.calls_n) ?:
-									 plan_calls(p, &u, rules);
+		acl_calls_resolve(u.calls, u.calls_n, upgraded);
+		status = status ?: plan_calls(p, &u, rules);
 	}
 	return status;
 }

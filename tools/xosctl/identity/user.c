@@ -8,6 +8,7 @@
 #include <common/base/hex.h>
 #include <grid/hub/backups.h>
 
+#include "backup/grid_key.h"
 #include "cmd/acl_call.h"
 #include "cmd/cmd.h"
 #include "desired.h"
@@ -100,13 +101,13 @@ static int store_entry(struct job *j, uint64_t *version)
 	struct bytes calls[WIRE_IDENTITY_CALLS_MAX];
 	const struct wire_identity_user value = { .call = { .v = calls, .n = j->args.calls_n },
 						  .deleted = j->deleted };
-	bool credentials = j->n;
-	int status;
+	bool credentials = j->n, upgraded = false;
+	int status = j->args.calls_n ? grid_read_upgraded(&upgraded) : EXIT_OK;
 
-	memcpy(calls, j->args.calls, j->args.calls_n * sizeof(*calls));
-	status = acl_calls_resolve(calls, j->args.calls_n);
 	if (status != EXIT_OK)
 		return status;
+	memcpy(calls, j->args.calls, j->args.calls_n * sizeof(*calls));
+	acl_calls_resolve(calls, j->args.calls_n, upgraded);
 	j->changes[j->n++] = (struct desired_change){
 		.kind = DESIRED_USER,
 		.name = j->args.name,
