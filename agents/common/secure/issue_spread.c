@@ -149,15 +149,21 @@ static void grant(const struct secure_claim *claim)
 {
 	struct secure *s = claim->secure;
 	struct cert_who who;
+	int err;
 
+	grid_enrol(s, claim->crt);
+	err = issued_send(claim->session, claim->crt, ISSUED_JOIN);
+	if (err) {
+		refuse_join(claim->session, err,
+			    "the certificate could not be sent; try again with a new token");
+		return;
+	}
 	s->counters.joins++;
 	if (!cert_read(claim->crt, &who))
 		env_log(s->env, ENV_INFO, ENV_SUB_NET,
 			"audit: %s %s joins with a token, identity %02x%02x%02x%02x",
 			secure_role_name(who.role), who.name, who.id.b[0], who.id.b[1], who.id.b[2],
 			who.id.b[3]);
-	grid_enrol(s, claim->crt);
-	issued_send(claim->session, claim->crt, ISSUED_JOIN);
 }
 
 static void use_up(struct file_job *job)
