@@ -97,6 +97,7 @@ messages:
       - { name: saved, type: u64, required: true, doc: Version in its data directory. }
       - { name: busy, type: string, max-len: 199, required: true, doc: "On a drained machine, why it cannot stop yet." }
       - { name: level, type: u8, doc: "Feature level of its release." }
+      - { name: at-once, type: flag, doc: Respond without waiting. }
 
   - name: desired-head
     doc: Describes xosd's copy.
@@ -107,6 +108,7 @@ messages:
       - { name: machine, type: string, max-len: 63, required: true, doc: Name of this machine. }
       - { name: fresh, type: flag, doc: It has just been compared with the store. }
       - { name: level, type: u8, doc: "Feature level of the grid; absent: xosd does not know it yet." }
+      - { name: informed, type: flag, doc: "xosd would have learned of a later version, from the store or from its peers." }
 
   - name: desired-part
     doc: The next bytes of the encoded state.

@@ -182,7 +182,7 @@ static void check_call(struct dispatcher *d, struct control_client *client,
 	}
 	snprintf(
 		text, sizeof(text),
-		"user %s may only call the virtual nodes that 'xosctl user show' lists for it, and only while xosd responds",
+		"user %s may only call the virtual nodes that 'xosctl user show' lists for it, and only while xosd reaches the grid",
 		user);
 	ratelimit_refused(&d->refusals, d->env, "audit: request", text);
 	control_done(client, control_number(msg), -EACCES, "%s", text);

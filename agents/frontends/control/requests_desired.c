@@ -55,7 +55,7 @@ static void send_head(struct request *req, uint64_t version, bool fresh)
 
 	REQUEST_SAY(req, desired_head, .origin = desired_current(d)->origin, .version = version,
 		    .machine = bytes_str(desired_machine(d)), .fresh = fresh, .level = level,
-		    .has_level = level);
+		    .has_level = level, .informed = desired_sync_informed(req->all->hub->sync));
 }
 
 static void respond(struct request *req, bool fresh, bool with_state)
@@ -308,7 +308,7 @@ void handle_desired_follow(struct requests *all, struct control_client *client,
 	r->version = m->version;
 	r->watch = (struct desired_watch){ .changed = follow_end, .ctx = r };
 	r->timer = (struct env_timer){ .fire = follow_end, .ctx = r };
-	if ((admin && hub_follower_seen(all->hub, m)) || follower_lags(r)) {
+	if ((admin && hub_follower_seen(all->hub, m)) || m->at_once || follower_lags(r)) {
 		follow_end(r);
 		return;
 	}

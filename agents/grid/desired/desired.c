@@ -10,11 +10,11 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <kv/acl/acl.h>
 
 #include "maintenance.h"
 
 #define FRESH_NS (5 * ENV_SEC)
-#define ORPHANED_NS (30 * ENV_SEC)
 
 /**
  * struct desired - an agent's copy
@@ -23,7 +23,7 @@
  * @machine: the machine's name in xosd
  * @watches: the reconcilers
  * @fresh_until_ns: 0 before the first desired_confirm()
- * @heard_ns: see desired_heard(); 0 in xosd
+ * @expires_ns: 0 before the first desired_renew()
  * @saving: version of the last desired_image()
  * @saved: version of the file
  * @count: counters
@@ -34,7 +34,7 @@ struct desired {
 	char machine[DESIRED_MACHINE_MAX];
 	struct cds_list_head watches;
 	uint64_t fresh_until_ns;
-	uint64_t heard_ns;
+	uint64_t expires_ns;
 	uint64_t saving;
 	uint64_t saved;
 	struct desired_counters count;
@@ -162,14 +162,14 @@ void desired_confirm(struct desired *d)
 		notify(d);
 }
 
-void desired_heard(struct desired *d)
+void desired_renew(struct desired *d)
 {
-	d->heard_ns = env_now(d->host->env) | 1;
+	d->expires_ns = env_now(d->host->env) + ACL_STALE_NS;
 }
 
-bool desired_orphaned(const struct desired *d)
+bool desired_expired(const struct desired *d)
 {
-	return d->heard_ns && *d->machine && env_now(d->host->env) > d->heard_ns + ORPHANED_NS;
+	return *d->machine && env_now(d->host->env) >= d->expires_ns;
 }
 
 void desired_set_machine(struct desired *d, const char *machine)

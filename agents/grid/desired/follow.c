@@ -22,6 +22,7 @@ struct desired_follower {
 	struct env_timer timer;
 	struct desired_response response;
 	int err;
+	bool responding;
 	struct ask ask;
 };
 
@@ -42,6 +43,7 @@ static void request_next(void *ctx)
 		.busy = bytes_str(desired_busy(f->desired, why)),
 		.level = FEATURE_LEVEL_MAX,
 		.has_level = true,
+		.at_once = !f->responding,
 	};
 
 	if (wire_desired_follow_encode(&m, &b) || host_ask_begin(f->host, &f->ask, buf_bytes(&b)))
@@ -72,7 +74,6 @@ static int apply(struct desired *d, const struct desired_response *r)
 	struct desired_state *s;
 	int err;
 
-	desired_heard(d);
 	desired_set_machine(d, r->machine);
 	level_follow(desired_host(d), r->head.level);
 	if (!r->len) {
@@ -96,6 +97,9 @@ static void response_done(void *ctx, int err, struct bytes text)
 	struct desired_follower *f = ctx;
 
 	err = err ?: f->err ?: apply(f->desired, &f->response);
+	f->responding = !err;
+	if (!err && f->response.head.informed)
+		desired_renew(f->desired);
 	free(f->response.data);
 	f->response = (struct desired_response){ .len = 0 };
 	f->err = 0;
@@ -117,7 +121,6 @@ struct desired_follower *desired_follow(struct desired *d, const char *program,
 	f->ask.item = response_item;
 	f->ask.done = response_done;
 	f->ask.ctx = f;
-	desired_heard(d);
 	request_next(f);
 	return f;
 }

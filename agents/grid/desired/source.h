@@ -24,10 +24,10 @@ void desired_check(const struct desired *d);
 void desired_adopt(struct desired *d, struct desired_state *s, bool fresh);
 /* The current version has just been found equal to that of the store. */
 void desired_confirm(struct desired *d);
-/* The machine's xosd has responded, or the agent has just begun to follow it. */
-void desired_heard(struct desired *d);
-/* Has the agent had an xosd, which has now been silent for so long that any change may be missing? */
-bool desired_orphaned(const struct desired *d);
+/* The machine's xosd has just reported that it would know of a later version. */
+void desired_renew(struct desired *d);
+/* Has the agent had an xosd, but no such report since its start or for ACL_STALE_NS? */
+bool desired_expired(const struct desired *d);
 void desired_set_machine(struct desired *d, const char *machine);
 
 /* The version in the data directory. */

@@ -538,6 +538,11 @@ static void supplement_event(void *ctx, enum syskey_event event, const struct dh
 	record_event(ctx, SYSKEY_OBSERVED, event);
 }
 
+bool desired_sync_informed(const struct desired_sync *s)
+{
+	return desired_fresh(s->desired) || syskeys_informed(s->syskeys, SYSKEY_DESIRED);
+}
+
 void desired_sync_submit(struct desired_sync *s, struct desired_job *job)
 {
 	job->round = s->round + 1;

@@ -64,6 +64,9 @@ void desired_sync_start(struct desired_sync *s);
 /* Compare them again. */
 void desired_sync_poke(struct desired_sync *s);
 
+/* Would the copy have received a change, from the store or from the other nodes? */
+bool desired_sync_informed(const struct desired_sync *s);
+
 void desired_sync_submit(struct desired_sync *s, struct desired_job *job);
 /* An update may still commit. */
 void desired_sync_cancel(struct desired_sync *s, struct desired_job *job);

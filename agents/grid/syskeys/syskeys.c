@@ -210,13 +210,18 @@ bool syskeys_replace_poll(const struct syskeys *s, enum syskey key)
 	       !c->doubts && c->confirmed_ns && env_now(s->env) - c->confirmed_ns < CONFIRMED_NS;
 }
 
+static bool half_running(const struct syskeys *s, const struct syskey_copy *c)
+{
+	return 2 * s->running >= c->version.members;
+}
+
 /* A grid without rules has no permission that the other side could withdraw. */
 static bool enough_members(const struct syskeys *s, const struct syskey_copy *c)
 {
 	const struct syskey_copy *rules = &s->copy[SYSKEY_ACL];
 
-	return 2 * s->running >= c->version.members ||
-	       (!syskey_outdated(rules) && !rules->version.len) || MUTANT(syskeys_minority_serves);
+	return half_running(s, c) || (!syskey_outdated(rules) && !rules->version.len) ||
+	       MUTANT(syskeys_minority_serves);
 }
 
 /* Would this node have heard of a change? Permissions also depend on the users in the desired state. */
@@ -227,6 +232,11 @@ static bool is_informed(const struct syskeys *s, const struct syskey_copy *c)
 	return !syskey_outdated(c) && !syskey_outdated(&s->copy[SYSKEY_DESIRED]) &&
 	       syskeys_in_contact(s) && env_now(s->env) - s->contact_since_ns >= SETTLE_NS &&
 	       c->version.members && enough_members(s, c);
+}
+
+bool syskeys_informed(const struct syskeys *s, enum syskey key)
+{
+	return is_informed(s, &s->copy[key]) && half_running(s, &s->copy[key]);
 }
 
 bool syskeys_outnumbered(const struct syskeys *s)

@@ -85,6 +85,9 @@ struct bytes syskeys_value(const struct syskeys *s, enum syskey key);
 /* Is the grid large, and the copy recent enough to replace a periodic read? */
 bool syskeys_replace_poll(const struct syskeys *s, enum syskey key);
 
+/* Is the node in contact with at least half of the grid, which knows of no later version? */
+bool syskeys_informed(const struct syskeys *s, enum syskey key);
+
 /* This node has committed a value. It spreads even if the key's range is lost right now. */
 void syskeys_written(struct syskeys *s, enum syskey key, const struct dht_version *version,
 		     struct bytes value);

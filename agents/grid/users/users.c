@@ -10,6 +10,7 @@
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/authority.h>
 #include <grid/desired/source.h>
+#include <kv/acl/acl.h>
 
 struct users {
 	struct agent *agent;
@@ -96,19 +97,13 @@ bool users_insecure(const struct users *u)
 	return u->agent->config->insecure;
 }
 
-bool users_outdated(const struct users *u)
+/* @e is NULL if no rule applies to the caller. */
+static bool entry_allows(const struct users *u, const struct desired_entry *e, struct bytes vnode)
 {
-	return desired_orphaned(u->agent->desired);
-}
-
-bool users_may_call(void *users, const char *user, struct bytes vnode)
-{
-	const struct users *u = users;
 	const struct env *env = env_uv_env(u->agent->env);
-	const struct desired_entry *e = user_calls(desired_current(u->agent->desired), user);
 
 	if (e)
-		return !users_outdated(u) && calls_allow(e, vnode);
+		return calls_allow(e, vnode);
 	if (users_insecure(u))
 		return true;
 	/* No xosd has reported a level yet. */
@@ -116,6 +111,40 @@ bool users_may_call(void *users, const char *user, struct bytes vnode)
 		return u->open_calls;
 	/* A grid of 0.4.0 gets an entry for @client before its level rises. */
 	return !feature_level_reached(env, FEATURE_LEVEL_0_5);
+}
+
+bool users_outdated(const struct users *u, struct bytes vnode)
+{
+	const struct desired *d = u->agent->desired;
+
+	return desired_expired(d) &&
+	       !entry_allows(u, desired_find(desired_current(d), DESIRED_CALL, ACL_EVERYBODY),
+			     vnode);
+}
+
+static bool kind_allows(const struct desired_state *s, const char *kind, struct bytes vnode)
+{
+	desired_for_each(e, s, kind) {
+		if (calls_allow(e, vnode))
+			return true;
+	}
+	return false;
+}
+
+bool users_locked_out(const struct users *u, struct bytes vnode)
+{
+	const struct desired_state *s = desired_current(u->agent->desired);
+
+	return users_outdated(u, vnode) &&
+	       (kind_allows(s, DESIRED_USER, vnode) || kind_allows(s, DESIRED_CALL, vnode));
+}
+
+bool users_may_call(void *users, const char *user, struct bytes vnode)
+{
+	const struct users *u = users;
+
+	return entry_allows(u, user_calls(desired_current(u->agent->desired), user), vnode) &&
+	       !users_outdated(u, vnode);
 }
 
 struct control_accounts *users_accounts(struct users *u)

@@ -32,8 +32,17 @@ bool users_deleted(void *users, const char *name);
 /* For &acl_config.insecure. */
 bool users_insecure(const struct users *u);
 
-/* Without its xosd, an agent would not see that a permission is withdrawn, so it honours none. */
-bool users_outdated(const struct users *u);
+/*
+ * An agent that would miss a withdrawal honours no permission for a virtual node that is not public.
+ * Return: whether that is so for @vnode now.
+ */
+bool users_outdated(const struct users *u, struct bytes vnode);
+
+/* Is a name that has the permission for @vnode refused for that reason? */
+bool users_locked_out(const struct users *u, struct bytes vnode);
+
+#define USERS_OUTDATED_TEXT \
+	"this machine's xosd is down or cut off from the grid, so its permissions may be outdated"
 
 /* May @user, who is no administrator, call this virtual node? @users is a struct users. */
 bool users_may_call(void *users, const char *user, struct bytes vnode);

@@ -285,11 +285,8 @@ static bool may_call(const struct http_call *c, const char *who, struct bytes vn
 void http_call_begin(struct http_call *c, const struct web_request *q, const char *who)
 {
 	static const struct web_fault nobody = { 403, "a client certificate is needed", "no" };
-	static const struct web_fault outdated = {
-		503,
-		"xosd does not respond on this machine, so its permissions may be outdated; use another machine",
-		"no"
-	};
+	static const struct web_fault outdated = { 503, USERS_OUTDATED_TEXT "; use another machine",
+						   "no" };
 	static const struct web_fault denied = {
 		403,
 		"the user lacks the permission 'call' for this virtual node; "
@@ -315,7 +312,7 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 	} else if (!good) {
 		refuse(c, &f);
 	} else if (!may_call(c, who, w.name)) {
-		refuse(c, users_outdated(c->s->d->agent.users) ? &outdated : &denied);
+		refuse(c, users_outdated(c->s->d->agent.users, w.name) ? &outdated : &denied);
 	} else {
 		ask(c, q, &w, who);
 	}

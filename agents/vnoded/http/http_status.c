@@ -17,15 +17,17 @@ static const char *failure_of(struct vnoded *d, struct bytes query)
 	const struct health_problem *problem = health_critical();
 	const struct bytes key = bytes_str("vnode=");
 	const struct replica *r;
+	struct bytes name;
 
 	if (desired_drained(d->agent.desired))
 		return "drained";
 	if (!bytes_has_prefix(query, key) ||
 	    (problem && problem != health_get(HEALTH_vnode_failing)))
 		return problem ? problem->text : NULL;
-	r = replica_by_name(d, bytes_of(query.data + key.len, query.len - key.len));
-	if (r && !r->program && !users_insecure(d->agent.users) && users_outdated(d->agent.users))
-		return "xosd does not respond, so the calls of users are refused";
+	name = bytes_of(query.data + key.len, query.len - key.len);
+	r = replica_by_name(d, name);
+	if (r && !r->program && users_locked_out(d->agent.users, name))
+		return USERS_OUTDATED_TEXT;
 	return r ? replica_outage(r) : "no replica of that virtual node is here";
 }
 

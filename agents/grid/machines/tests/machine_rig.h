@@ -186,7 +186,8 @@ static inline void respond_state(struct call *c, bool whole)
 
 	CALL_ITEM(c, desired_head, .origin = s->origin, .version = s->version,
 		  .machine = bytes_str(c->machine->name), .fresh = desired_fresh(d),
-		  .level = feature_level(c->machine->env), .has_level = true);
+		  .level = feature_level(c->machine->env), .has_level = true,
+		  .informed = desired_sync_informed(c->machine->hub.sync));
 	if (whole && s->version)
 		CALL_ITEM(c, desired_part, .data = s->encoded);
 	call_end(c, 0);

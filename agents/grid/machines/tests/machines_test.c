@@ -196,6 +196,36 @@ static void test_shrink_and_drain_exclude_each_other(void **state)
 	assert_int_equal(db->voters, 0x7);
 }
 
+static bool permissions_expired(uint32_t machine)
+{
+	return desired_expired(machines[machine].agent[VNODED].desired);
+}
+
+/* A pair that has most replicas of the desired state can read it, and the other three cannot. */
+static void test_permissions_expire_only_in_a_minority(void **state)
+{
+	bool expired = false, range_lost = false;
+
+	begin(5);
+	for (uint32_t first = 0; first < 5 && !(expired && range_lost); first++) {
+		const uint32_t other = (first + 2) % 5;
+
+		partition(1U << first | 1U << (first + 1) % 5);
+		pass_time(25);
+		assert_false(permissions_expired(first));
+		pass_time(20);
+		assert_int_equal(permissions_expired(first),
+				 !desired_fresh(machines[first].hub.desired));
+		assert_false(permissions_expired(other));
+		expired |= permissions_expired(first);
+		range_lost |= !desired_fresh(machines[other].hub.desired);
+		partition(0);
+		pass_time(20);
+		assert_false(permissions_expired(first));
+	}
+	assert_true(expired && range_lost);
+}
+
 /* The new machine is still fetching the service's file, so the drain finds no replica there. */
 static void test_replica_does_not_move_to_drained_machine(void **state)
 {
@@ -744,6 +774,7 @@ int main(void)
 					  teardown),
 		cmocka_unit_test_teardown(test_hand_over_backoff_delays_no_other_change, teardown),
 		cmocka_unit_test_teardown(test_shrink_and_drain_exclude_each_other, teardown),
+		cmocka_unit_test_teardown(test_permissions_expire_only_in_a_minority, teardown),
 		cmocka_unit_test_teardown(test_replica_does_not_move_to_drained_machine, teardown),
 		cmocka_unit_test_teardown(test_deployment_and_drain_exclude_each_other, teardown),
 		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),
