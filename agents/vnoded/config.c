@@ -75,8 +75,8 @@ const struct config_option vnoded_options[] = {
 	     "the same for a drained machine, which is expected to return, if this is longer"),
 	CONF_HTTP_OPTIONS("calls and metrics"),
 	LIVE("http", "vip", CONFIG_STRING, http_vip, NULL, 0, 0, config_check_address,
-	     "address of a distributed server at which clients call the virtual nodes; any client may,"
-	     " unless vip-certificates is set"),
+	     "address of a distributed server at which clients call the virtual nodes; without a"
+	     " certificate, only those that @client may call"),
 	LIVE("http", "vip-port", CONFIG_UINT, http_vip_port, "8080", 1, 65535, NULL,
 	     "port at that address"),
 	LIVE("http", "vip-tls", CONFIG_BOOL, http_vip_tls, "no", 0, 0, NULL,

@@ -22,6 +22,7 @@ step_both() {
 	for s in $hosts; do
 		must "handoffd adds the address to $s" eventually has_address "$s" $jobs_vip
 	done
+	[ -z "${DEMO_SECURE:-}" ] || show m1 acl add @client call jobs
 	show m1 config set vnoded.http.vip $jobs_vip
 	held "three members serve the address" eventually vip_serves $jobs_vip 3
 	fetch cl -m 300 -w ' %{http_code} %{num_connects}' -d 280000 "$url/take" >"$run/job" 2>>"$run/client.log" &

@@ -275,16 +275,19 @@ void http_call_lost(struct http_call *c)
 	http_call_reply(c, &f);
 }
 
-/* A vip that needs no certificates makes the services public. */
+/* No name can equal HTTP_ANYBODY, so the anonymous clients of a vip may call what @client may. */
 static bool may_call(const struct http_call *c, const char *who, struct bytes vnode)
 {
-	return c->admin || !strcmp(who, HTTP_ANYBODY) ||
-	       users_may_call(c->s->d->agent.users, *who ? who : "default", vnode);
+	return c->admin || users_may_call(c->s->d->agent.users, *who ? who : "default", vnode);
 }
 
-void http_call_begin(struct http_call *c, const struct web_request *q, const char *who)
+static const struct web_fault *denial(const struct http_call *c, const char *who,
+				      struct bytes vnode)
 {
-	static const struct web_fault nobody = { 403, "a client certificate is needed", "no" };
+	static const struct web_fault not_public = {
+		403, "no such public service; publish one with 'xosctl acl add @client call NAME'",
+		"no"
+	};
 	static const struct web_fault outdated = { 503, USERS_OUTDATED_TEXT "; use another machine",
 						   "no" };
 	static const struct web_fault denied = {
@@ -293,6 +296,15 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 		"grant it with 'xosctl user set' or 'xosctl acl add'",
 		"no"
 	};
+
+	if (!strcmp(who, HTTP_ANYBODY))
+		return &not_public;
+	return users_outdated(c->s->d->agent.users, vnode) ? &outdated : &denied;
+}
+
+void http_call_begin(struct http_call *c, const struct web_request *q, const char *who)
+{
+	static const struct web_fault nobody = { 403, "a client certificate is needed", "no" };
 	static struct web_call_room room;
 	struct web_fault f;
 	struct web_call w;
@@ -312,7 +324,7 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 	} else if (!good) {
 		refuse(c, &f);
 	} else if (!may_call(c, who, w.name)) {
-		refuse(c, users_outdated(c->s->d->agent.users, w.name) ? &outdated : &denied);
+		refuse(c, denial(c, who, w.name));
 	} else {
 		ask(c, q, &w, who);
 	}

@@ -142,6 +142,12 @@ is "$(redis default get card) $(redis dashboard get card) $(api default keys/get
 
 grid vnode open vn-counter.so >/dev/null && grid vnode internal vn-counter.so >/dev/null
 ctl 0 acl add @client none && ctl 0 acl add @client call open
+ctl 0 config set vnoded.http.vip "$host" >/dev/null
+at_vip() { http default 8080 - "$1/get"; }
+published() { [ "$(at_vip open)" = 200 ]; }
+run_ok "the vip of vnoded serves a public service" wait_until 60 published
+is "$(at_vip sum) $(at_vip internal)" '403 403' "and no other"
+
 ctl 0 acl add dashboard call sum
 responds() { [ "$(http dashboard 11400 12400 sum/get)" = "$1" ]; }
 wait_until 60 responds 200
@@ -149,7 +155,7 @@ kill -STOP "$(<"$g/0/pid")"
 run_ok "without xosd, which would bring a withdrawal, a permission to call ends" wait_until 90 responds 503
 is "$(http root 11400 12400 sum/get)" 200 "but an administrator still calls"
 is "$(http root 11400 12400 'healthz?vnode=sum')" 503 "and a load balancer is told"
-is "$(http default 11400 12400 open/get) $(http root 11400 12400 'healthz?vnode=open')" '200 200' "a public service needs no xosd"
+is "$(http default 11400 12400 open/get) $(at_vip open) $(http root 11400 12400 'healthz?vnode=open')" '200 200 200' "a public service needs no xosd"
 is "$(http root 11400 12400 'healthz?vnode=internal')" 200 "nor does one that only administrators call"
 kill -CONT "$(<"$g/0/pid")"
 run_ok "it returns with xosd" wait_until 60 responds 200
