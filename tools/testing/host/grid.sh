@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 38
+plan 40
 
 grid_built
 # shellcheck disable=SC2016
