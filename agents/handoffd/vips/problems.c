@@ -13,6 +13,9 @@
 #define REPORT_AFTER_NS (4 * ENV_SEC)
 #define TEXT_MAX	320
 
+constexpr uint32_t JUDGES = 3;
+constexpr size_t ALL_TEXT_MAX = JUDGES * (TEXT_MAX + sizeof("; "));
+
 #define FOUND(level, ...) (snprintf(text, TEXT_MAX, __VA_ARGS__), level)
 
 static enum health_level judge_members(const struct local_vip *v, char *text)
@@ -176,20 +179,31 @@ static enum health_level judge_import(const struct local_vip *v, char *text)
 	return HEALTH_OK;
 }
 
-/* A member that is down must not hide a failing site or import. A vip has no sites before its import. */
-static enum health_level judge_all(const struct local_vip *v, char *text)
+static enum health_level judge_module(const struct local_vip *v, char *text)
 {
-	char more[TEXT_MAX];
-	enum health_level level = judge(v, text), other;
+	if (!local_serves(v) || !v->exposed)
+		return HEALTH_OK;
+	return FOUND(HEALTH_WARNING,
+		     "this machine's xos_handoff is too old to close the unlisted ports; "
+		     "upgrade xos-dkms, then drain and reboot the machine");
+}
 
-	if (level != HEALTH_CRITICAL && local_serves(v) && v->exposed)
-		level = FOUND(HEALTH_WARNING,
-			      "this machine's xos_handoff is too old to close the unlisted ports; "
-			      "upgrade xos-dkms, then drain and reboot the machine");
-	other = (v->from_file ? judge_import : judge_sites)(v, level ? more : text);
-	if (level && other)
-		stpcpy(stpcpy(text + strlen(text), "; "), more);
-	return level > other ? level : other;
+/* No kind of fault hides another. A vip has no sites before its import. */
+static enum health_level judge_all(const struct local_vip *v, char text[ALL_TEXT_MAX])
+{
+	typeof(judge) *const judges[JUDGES] = { judge, judge_module,
+						v->from_file ? judge_import : judge_sites };
+	enum health_level worst = HEALTH_OK;
+	char one[TEXT_MAX], *end = text;
+
+	for (uint32_t i = 0; i < JUDGES; i++) {
+		enum health_level level = judges[i](v, one);
+
+		if (level)
+			end = stpcpy(stpcpy(end, worst ? "; " : ""), one);
+		worst = level > worst ? level : worst;
+	}
+	return worst;
 }
 
 /* The first vip is described, and the others are named. */
@@ -206,7 +220,7 @@ static void append(char *list, const struct local_vip *v, const char *text)
 
 void problems_report(struct vips *all)
 {
-	char down[HEALTH_TEXT_MAX] = "", degraded[HEALTH_TEXT_MAX] = "", text[2 * TEXT_MAX + 2];
+	char down[HEALTH_TEXT_MAX] = "", degraded[HEALTH_TEXT_MAX] = "", text[ALL_TEXT_MAX];
 	uint64_t now = env_now(all->env);
 	struct local_vip *v;
 
