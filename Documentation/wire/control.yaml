@@ -410,15 +410,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: text, type: binary, max-len: ctl-acl-max, required: true, doc: "Rules, one a line." }
 
-  - name: ctl-acl-set
-    doc: >-
-      Change what users may do, when it is still what somebody saw. Refused with
-      EEXIST when it is not, and with EINVAL when a line is wrong.
-    attributes:
-      - { name: seq, type: u32, required: true, doc: Number of the request. }
-      - { name: old, type: binary, max-len: ctl-acl-max, doc: "Rules that there are; absent: none." }
-      - { name: new, type: binary, max-len: ctl-acl-max, required: true, doc: Rules from now on. }
-      - { name: widen, type: flag, doc: "A user who loses all permissions gets the default ones. Otherwise the agent adds the rule none for that user." }
+  - { name: ctl-acl-set, unused-since: 0.4.0 }
 
   - name: ctl-select-clause
     doc: What a condition did, in the answer to a query with explain.

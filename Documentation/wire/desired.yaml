@@ -16,6 +16,11 @@ attribute-sets:
       - { name: value, type: binary, max-len: 98304, doc: Its new value; absent to remove it. }
       - { name: expected, type: u64, doc: "Version that the entry must have; 0 if it must not exist." }
       - { name: touch, type: flag, doc: Give the entry a new version even if its value is the same. }
+  - name: desired-text
+    doc: Replaces a setting that is stored as one text under a key of its own.
+    attributes:
+      - { name: old, type: binary, max-len: 4194304, doc: The text that the key must have; absent if it must not exist. }
+      - { name: new, type: binary, max-len: 4194304, required: true, doc: Its new text. }
   - name: history-change
     doc: One change in the history. The values of secret kinds are empty.
     attributes:
@@ -119,12 +124,15 @@ messages:
   - name: desired-update
     doc: >-
       Apply all changes or none; for administrators. The response is a desired-head with the
-      version since which they hold. An update that changes nothing makes no version.
+      version since which they hold. An update that changes no entry makes no version. The
+      error is EEXIST if an entry has another version, and ESTALE if a text is not the old one.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: changes, type: nest, nested-attributes: desired-change, multi-attr: true, max-count: 8192, doc: The changes. }
       - { name: author, type: binary, max-len: 8388608, doc: "A history-record with the person, the command, and the changes that it made outside the desired state." }
       - { name: restored, type: flag, doc: "The values come from a backup, which any release may have written, and are not validated." }
+      - { name: rules, type: nest, nested-attributes: desired-text, doc: The access rules. }
+      - { name: namespaces, type: nest, nested-attributes: desired-text, doc: "The directory's namespaces. None may be added or removed." }
 
   - name: desired-select
     doc: Find machines for a service. The response is that of ctl-select, with the agent's address, the rack and the site shown.

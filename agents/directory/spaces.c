@@ -269,6 +269,15 @@ static int put_others(struct bytes word, struct bytes user, struct buf *out)
 	return err || *sep == ',' ? err : buf_append(out, "=@0", 3);
 }
 
+bool dir_spaces_same_names(const struct dir_spaces *a, const struct dir_spaces *b)
+{
+	bool same = a->n == b->n;
+
+	for (uint32_t i = 0; same && i < a->n; i++)
+		same = dir_spaces_find(b, bytes_str(a->v[i].name));
+	return same;
+}
+
 int dir_spaces_without_user(struct bytes text, struct bytes user, struct buf *out)
 {
 	int err = 0;

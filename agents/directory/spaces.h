@@ -115,6 +115,8 @@ int dir_spaces_without_user(struct bytes text, struct bytes user, struct buf *ou
 /* The line of a namespace, without its newline; empty if there is none. */
 struct bytes dir_spaces_line(struct bytes text, struct bytes name);
 
+bool dir_spaces_same_names(const struct dir_spaces *a, const struct dir_spaces *b);
+
 /* Does a user have permission? An empty @user is an administrator. */
 bool dir_space_allows(const struct dir_space *s, struct bytes user, bool write);
 

@@ -191,7 +191,7 @@ def load_limits(wire, where, data, attr):
         # The control socket sends a long message in fragments; the store keeps one in chunks.
         in_pieces = any(part in where for part in
                         ("control.yaml", "sctl.yaml", "'pubsub-batch'", "'desired-update'",
-                         "'history-item'"))
+                         "'desired-text'", "'history-item'"))
         if attr.max > MSG_LEN_MAX - HEADER_LEN - TLV_LEN and not in_pieces:
             raise SpecError(f"{where}: longer than a message")
     elif lens or checks:

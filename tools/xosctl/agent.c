@@ -25,6 +25,7 @@ static struct agent {
 	const char *name;
 	struct client client;
 	bool open;
+	unsigned int level;
 	bool warned;
 } agents[] = {
 	{ .name = AGENT_XOSD },
@@ -136,6 +137,7 @@ static int agent_meet(struct agent *a)
 		return fail(EXIT_UNREACHABLE, "%s is not reachable at %s/%s.sock: %s", a->name,
 			    xosctl.run_dir, a->name, strerror(-err));
 	a->client.timeout_ms = xosctl.timeout_ms;
+	a->level = r.level;
 	status = release_judge(a, &r);
 	if (status != EXIT_OK)
 		client_close(&a->client);
@@ -152,6 +154,11 @@ int agent_open(const char *name, struct client **out)
 	a->open = true;
 	*out = &a->client;
 	return EXIT_OK;
+}
+
+unsigned int agent_level(const char *name)
+{
+	return agent_named(name)->level;
 }
 
 static void agent_forget(struct client *c)

@@ -52,6 +52,8 @@ int agent_call(struct client *c, struct bytes request, client_item_fn item, void
  */
 int agent_verdict(struct client *c, int err);
 
+/* The highest feature level of an agent, after agent_open(). */
+unsigned int agent_level(const char *name);
 /* False after a timeout or the loss of the connection, until the next agent_open(). */
 bool agent_is_open(const char *name);
 /* Close the connections of agent_open(), in a child process or when the agents restart. */

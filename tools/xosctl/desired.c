@@ -6,10 +6,12 @@
 #include <unistd.h>
 #include <uv.h>
 
+#include <common/env/level.h>
 #include <grid/desired/messages.h>
 
 #include "admin/members.h"
 #include "agent.h"
+#include "cmd/acl.h"
 #include "gridfile/record.h"
 #include "retry.h"
 #include "vip/site.h"
@@ -20,6 +22,12 @@
 #define PROBE_MS     4000
 
 static char local_machine[WIRE_DESIRED_HEAD_MACHINE_LEN_MAX + 1];
+static bool was_fresh;
+
+bool desired_was_fresh(void)
+{
+	return was_fresh;
+}
 
 const char *desired_local_machine(void)
 {
@@ -44,6 +52,7 @@ static int read_state(bool need_fresh, bool optional, struct desired_state **out
 	}
 	status = agent_verdict(c, err);
 	err = status == EXIT_OK ? desired_state_decode(bytes_of(r.data, r.len), out) : 0;
+	was_fresh = r.head.fresh;
 	memcpy(local_machine, r.machine, sizeof(local_machine));
 	free(r.data);
 	if (err)
@@ -107,59 +116,106 @@ int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *ve
 	return desired_try_write(changes, n, version, NULL, NULL);
 }
 
+static void expect_as_in(const struct desired_state *seen, struct desired_change *c)
+{
+	const struct desired_entry *e = desired_find(seen, c->kind, c->name);
+
+	c->conditional = true;
+	c->expected = e ? e->version : 0;
+}
+
 int desired_replace(const struct desired_state *seen, struct desired_change *changes, uint32_t n,
 		    uint64_t *version)
 {
-	for (struct desired_change *c = changes; c < changes + n; c++) {
-		const struct desired_entry *e = desired_find(seen, c->kind, c->name);
-
-		c->conditional = true;
-		c->expected = e ? e->version : 0;
-	}
+	for (uint32_t i = 0; i < n; i++)
+		expect_as_in(seen, &changes[i]);
 	return desired_write(changes, n, version);
 }
 
-static int write_update(const struct desired_change *changes, uint32_t n, bool restored,
-			uint64_t *version, bool *lost, bool *timed_out)
+void update_replace(struct update *u, const struct desired_state *seen, struct desired_change c)
+{
+	expect_as_in(seen, &c);
+	*SCRATCH_PUSH(u) = c;
+}
+
+static struct wire_desired_text wire_text(const struct desired_text *t)
+{
+	return (struct wire_desired_text){ .old = t->old, .has_old = t->exists, .new = t->new };
+}
+
+/* The notes about the rules belong to this attempt only. */
+static int encode_update(const struct update *u, uint32_t seq, struct buf *out)
+{
+	const struct desired_text *rules = &u->texts[DESIRED_RULES];
+	struct wire_desired_update m = {
+		.seq = seq,
+		.restored = u->restored,
+		.rules = wire_text(rules),
+		.has_rules = desired_text_changes(rules),
+		.namespaces = wire_text(&u->texts[DESIRED_NAMESPACES]),
+		.has_namespaces = desired_text_changes(&u->texts[DESIRED_NAMESPACES]),
+	};
+	const uint32_t notes = record_count();
+
+	/* That release would skip the texts, and store the rest. */
+	if ((m.has_rules || m.has_namespaces) && agent_level(AGENT_XOSD) < FEATURE_LEVEL_0_5)
+		return fail(
+			EXIT_REFUSED,
+			"xosd runs an earlier release; restart it before you change permissions");
+	if (m.has_rules && !u->unrecorded)
+		acl_note_changes(rules->old, rules->new);
+	m.author = record_author();
+	m.has_author = m.author.len;
+	record_keep(notes);
+	if (desired_update_encode_as(m, u->v, u->n, out))
+		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
+	return EXIT_OK;
+}
+
+static int write_update(const struct update *u, uint64_t *version, bool *lost, bool *timed_out)
 {
 	struct desired_response r = { .len = 0 };
 	struct client *c;
-	int err, status = sites_check_level(changes, n) ?: agent_open(AGENT_XOSD, &c);
+	int err, status = sites_check_level(u->v, u->n) ?: agent_open(AGENT_XOSD, &c);
 	struct buf b = agent_buffer();
+	bool overtaken;
 
+	status = status ?: encode_update(u, client_next_seq(c), &b);
 	if (status != EXIT_OK)
 		return status;
-	if (desired_update_encode_as(record_author(), restored, client_next_seq(c), changes, n, &b))
-		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
 	err = client_call(c, buf_bytes(&b), desired_response_add, &r);
-	if (err == -EEXIST || err == -ECANCELED) {
-		if (lost)
-			*lost = true;
-		else
-			status = conflict(c->text);
+	overtaken = err == -EEXIST || err == -ECANCELED;
+	if (overtaken && lost) {
+		*lost = true;
+	} else if ((overtaken && !u->final) || err == -ESTALE) {
+		status = conflict(c->text);
 	} else if (timed_out && err == -ETIMEDOUT) {
 		*timed_out = true;
 		agent_disconnect_all();
 	} else {
 		status = agent_verdict(c, err);
 	}
+	if (!err && *c->text)
+		fprintf(stderr, "Warning: %s.\n", c->text);
 	free(r.data);
-	if (status == EXIT_OK && err != -EEXIST && err != -ECANCELED)
-		record_clear();
+	if (status == EXIT_OK && !overtaken)
+		record_keep(0);
 	if (version)
 		*version = r.head.version;
 	return status;
 }
 
+int desired_commit(const struct update *u, uint64_t *version)
+{
+	return write_update(u, version, nullptr, nullptr);
+}
+
 int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
 		      bool *lost, bool *timed_out)
 {
-	return write_update(changes, n, false, version, lost, timed_out);
-}
+	const struct update u = { .v = (struct desired_change *)changes, .n = n };
 
-int desired_write_restored(const struct desired_change *changes, uint32_t n, uint64_t *version)
-{
-	return write_update(changes, n, true, version, NULL, NULL);
+	return write_update(&u, version, lost, timed_out);
 }
 
 /* With @warn, name what lacks @version. Return: whether it is worth waiting for this member. */

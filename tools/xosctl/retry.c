@@ -24,6 +24,11 @@ int conflict(const char *why)
 	return may_repeat ? STATUS_CONFLICT : fail(EXIT_REFUSED, "%s", why);
 }
 
+bool is_conflict(int status)
+{
+	return status == STATUS_CONFLICT;
+}
+
 int retry(int (*attempt)(void *ctx), void *ctx)
 {
 	const bool outer = may_repeat;

@@ -19,5 +19,7 @@ int retry_command(int (*run)(struct args *args), struct args *args);
  * If no attempt will follow, this fails with the message @why.
  */
 int conflict(const char *why);
+/* Must @status be passed on to retry()? */
+bool is_conflict(int status);
 
 #endif

@@ -26,6 +26,12 @@ void *scratch_grow(void *v, uint32_t n, size_t size);
 	((list)->v = scratch_grow((list)->v, (list)->n, sizeof(*(list)->v)), \
 	 &(list)->v[(list)->n++])
 
+/* In scratch memory. */
+struct name_list {
+	const char **v;
+	uint32_t n;
+};
+
 /* A set of strings; zeroed at first. It borrows them. */
 struct name_set {
 	struct index index;

@@ -94,8 +94,6 @@
 	    .audit = "node-remove")                                                                \
 	ROW(ctl_log_set, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_log_set,                         \
 	    .audit = "set a log level")                                                            \
-	RAW(ctl_acl_set, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_acl_set,                         \
-	    .audit = "change the permissions of users")                                            \
 	RAW(dctl_spaces_set, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_dir_spaces_set,              \
 	    .audit = "change the namespaces of the directory")
 /* clang-format on */

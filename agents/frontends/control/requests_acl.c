@@ -10,17 +10,16 @@
 #include <kv/acl/acl.h>
 #include <common/base/assert.h>
 #include <kv/api/txn.h>
-#include <grid/hub/hub.h>
 
 _Static_assert(WIRE_CTL_ACL_MAX == ACL_TEXT_MAX, "length of the rules");
 
 /**
- * struct acl_request - the rules are read, or replaced when they are still what somebody saw
+ * struct acl_request - the rules are read
  * @req: request
  * @run: of one step
  * @step: it
  * @may: what somebody wants to know, when it is that
- * @msg: the request, which the others point into; then the new rules
+ * @msg: the request, which the others point into
  */
 struct acl_request {
 	struct request req;
@@ -73,74 +72,6 @@ void handle_acl_show(struct requests *all, struct control_client *client,
 		return;
 	a->step.kind = TXN_READ;
 	a->run.done = show_done;
-	acl_start(a);
-}
-
-static void set_done(struct txn_run *run)
-{
-	struct acl_request *a = run->ctx;
-	struct syskeys *copies = a->req.all->hub->syskeys;
-
-	if (!run->status)
-		syskeys_written(copies, SYSKEY_ACL, &run->version, a->step.value);
-	if (!run->status && syskeys_outnumbered(copies)) {
-		request_end(
-			&a->req, 0,
-			"the rules are stored, but half or more of the machines do not respond; "
-			"if those still run, they apply the previous rules until they reconnect");
-		return;
-	}
-	request_end(&a->req, run->status,
-		    run->status == -EEXIST ? "the rules were changed concurrently; try again" :
-					     request_txn_text(run->status));
-}
-
-/* The agents must understand what they will read. */
-static int acl_check(const struct wire_ctl_acl_set *m, struct buf *text, char why[CONTROL_TEXT_MAX])
-{
-	struct acl_rules *rules = malloc(sizeof(*rules));
-	uint32_t line = 0;
-	int err = rules ? buf_append(text, m->new.data, m->new.len) : -ENOMEM;
-
-	if (!err)
-		err = acl_keep_restricted(m->widen ? bytes_of(NULL, 0) : m->old, text, rules,
-					  &line);
-	free(rules);
-	if (err == -EINVAL)
-		snprintf(why, CONTROL_TEXT_MAX, "line %u is not a valid rule", line);
-	else
-		snprintf(why, CONTROL_TEXT_MAX, "there are too many rules");
-	return err < 0 ? err : 0;
-}
-
-void handle_acl_set(struct requests *all, struct control_client *client, struct bytes msg)
-{
-	char why[CONTROL_TEXT_MAX];
-	struct wire_ctl_acl_set m;
-	struct acl_request *a;
-	struct buf text;
-	int err;
-
-	if (wire_ctl_acl_set_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	a = request_start(all, client, m.seq, sizeof(*a) + msg.len + ACL_TEXT_MAX, cancel_acl);
-	if (!a)
-		return;
-	memcpy(a->msg, msg.data, msg.len);
-	xassert(!wire_ctl_acl_set_decode(bytes_of(a->msg, msg.len), &m));
-	text = buf_of(a->msg + msg.len, ACL_TEXT_MAX);
-	err = acl_check(&m, &text, why);
-	if (err) {
-		request_end(&a->req, err, why);
-		return;
-	}
-	a->step.kind = TXN_TEST_SET;
-	a->step.absent = !m.has_old;
-	a->step.expect = m.old;
-	a->step.value = buf_bytes(&text);
-	a->run.done = set_done;
 	acl_start(a);
 }
 

@@ -8,10 +8,12 @@
 #include <grid/hub/hub.h>
 #include <common/env/level.h>
 
+#include "desired_texts.h"
+
 #define FOLLOW_NS ENV_SEC
 #define ADMINS_ONLY "only root and the agent's own user may do this"
 
-/* A desired-read or a desired-update. What @changes and @author point to follows them, up to @end. */
+/* A desired-read or a desired-update. What the job points to follows @changes, up to @end. */
 struct job_request {
 	struct request req;
 	struct desired_job job;
@@ -147,6 +149,7 @@ static const char *update_error(int err)
 	switch (err) {
 	case -EEXIST:
 	case -ECANCELED:
+	case -ESTALE:
 		return "another command changed the grid at the same time; nothing was done, try again";
 	case -E2BIG:
 		return "the grid's desired state would exceed 8 MiB; delete unused users or services";
@@ -181,9 +184,12 @@ static void update_done(void *ctx, int err)
 {
 	struct job_request *r = ctx;
 
-	if (!err)
-		send_head(ctx, holds_since(r), true);
-	request_end(ctx, err, *r->job.why ? r->job.why : err ? update_error(err) : NULL);
+	if (err) {
+		request_end(ctx, err, *r->job.why ? r->job.why : update_error(err));
+		return;
+	}
+	send_head(ctx, holds_since(r), true);
+	request_end(ctx, 0, texts_stored(r->req.all, r->job.texts));
 }
 
 /* Copy an attribute and terminate it. That takes less space than it has in the message. */
@@ -219,6 +225,13 @@ static void add_change(struct job_request *r, const struct wire_desired_change *
 	control_audit(env_uv_env(r->req.all->env), r->req.client, what, c->name, true);
 }
 
+static struct desired_text retain_text(struct job_request *r, const struct wire_desired_text *t)
+{
+	return (struct desired_text){ .exists = t->has_old,
+				      .old = bytes_of(retain(r, t->old), t->old.len),
+				      .new = bytes_of(retain(r, t->new), t->new.len) };
+}
+
 static void refuse_update(struct requests *all, struct control_client *client,
 			  const struct wire_desired_update *m)
 {
@@ -238,6 +251,7 @@ void handle_desired_update(struct requests *all, struct control_client *client, 
 	struct wire_desired_update m;
 	struct job_request *r;
 	size_t pos = 0;
+	int err;
 
 	if (wire_desired_update_decode(msg, &m)) {
 		control_undecoded(client, msg);
@@ -265,6 +279,15 @@ void handle_desired_update(struct requests *all, struct control_client *client, 
 				       .validate = m.restored ? NULL : all->hub->validate,
 				       .done = update_done,
 				       .ctx = r };
+	if (m.has_rules)
+		r->job.texts[DESIRED_RULES] = retain_text(r, &m.rules);
+	if (m.has_namespaces)
+		r->job.texts[DESIRED_NAMESPACES] = retain_text(r, &m.namespaces);
+	err = texts_admit(&r->req, r->job.texts, r->job.why, sizeof(r->job.why));
+	if (err) {
+		request_end(&r->req, err, r->job.why);
+		return;
+	}
 	while (wire_desired_change_list_next(&m.changes, &pos, &c))
 		add_change(r, &c);
 	desired_sync_submit(all->hub->sync, &r->job);

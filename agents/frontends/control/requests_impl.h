@@ -285,7 +285,6 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 void handle_txn_outcome(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_acl_show(struct requests *all, struct control_client *client,
 		     const struct wire_ctl_acl_show *m);
-void handle_acl_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_may(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_topic_list(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_topic_publish(struct requests *all, struct control_client *client, struct bytes msg);

@@ -36,15 +36,10 @@ int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-int desired_update_encode_as(struct bytes author, bool restored, uint32_t seq,
-			     const struct desired_change *changes, uint32_t n, struct buf *out)
+int desired_update_encode_as(struct wire_desired_update m, const struct desired_change *changes,
+			     uint32_t n, struct buf *out)
 {
 	struct wire_desired_change *v = calloc(n + 1, sizeof(*v));
-	const struct wire_desired_update m = { .seq = seq,
-					       .changes = { .v = v, .n = n },
-					       .author = author,
-					       .has_author = author.len,
-					       .restored = restored };
 	int err;
 
 	if (!v)
@@ -57,6 +52,7 @@ int desired_update_encode_as(struct bytes author, bool restored, uint32_t seq,
 						     .expected = changes[i].expected,
 						     .has_expected = changes[i].conditional,
 						     .touch = changes[i].touch };
+	m.changes = (struct wire_desired_change_list){ .v = v, .n = n };
 	err = wire_desired_update_encode(&m, out) ? -EMSGSIZE : 0;
 	free(v);
 	return err;
@@ -65,5 +61,6 @@ int desired_update_encode_as(struct bytes author, bool restored, uint32_t seq,
 int desired_update_encode(uint32_t seq, const struct desired_change *changes, uint32_t n,
 			  struct buf *out)
 {
-	return desired_update_encode_as(bytes_of(NULL, 0), false, seq, changes, n, out);
+	return desired_update_encode_as((struct wire_desired_update){ .seq = seq }, changes, n,
+					out);
 }

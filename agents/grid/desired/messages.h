@@ -19,8 +19,8 @@ int desired_response_add(void *ctx, uint16_t type, struct bytes msg);
 
 _Static_assert(DESIRED_UPDATE_MAX == WIRE_DESIRED_UPDATE_CHANGES_COUNT_MAX, "one message");
 
-/* @author and @restored are as in desired-update. Return: 0, -EMSGSIZE or -ENOMEM. */
-[[nodiscard]] int desired_update_encode_as(struct bytes author, bool restored, uint32_t seq,
+/* @m has the attributes other than the changes. Return: 0, -EMSGSIZE or -ENOMEM. */
+[[nodiscard]] int desired_update_encode_as(struct wire_desired_update m,
 					   const struct desired_change *changes, uint32_t n,
 					   struct buf *out);
 /* The same for an agent. */

@@ -75,6 +75,21 @@ struct desired_change {
 	uint64_t expected;
 };
 
+/* Settings that agents read from keys of their own. An update can replace them in its transaction. */
+enum desired_text_key { DESIRED_RULES, DESIRED_NAMESPACES, DESIRED_TEXTS };
+
+/* The whole update fails unless the key has @old, or lacks a value and @exists is false. */
+struct desired_text {
+	bool exists;
+	struct bytes old;
+	struct bytes new;
+};
+
+static inline bool desired_text_changes(const struct desired_text *t)
+{
+	return !bytes_eq(t->old, t->new);
+}
+
 /* No bytes are the empty state. Return: 0, -EBADMSG, -EPROTO for a later format, or -ENOMEM. */
 [[nodiscard]] int desired_state_decode(struct bytes encoded, struct desired_state **out);
 

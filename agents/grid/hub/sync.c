@@ -3,7 +3,7 @@
  * One round reads the digest. If that differs from the copy's, it reads the supplement, and the
  * whole state unless the supplement fits the copy. It then commits at most one update, on the
  * condition that the digest is unchanged. A round runs only for a job, or when there is a sign that
- * the store differs from the copy.
+ * the store differs from the copy. The texts of an update commit with it, on their own conditions.
  *
  * The three keys have different replicas, so an accepted loss of data can leave the state behind the
  * digest. A node that has the digest's version then writes it back, and the others wait for that.
@@ -32,6 +32,11 @@
 #define OBSERVED_KEY bytes_of(DESIRED_OBSERVED_KEY, sizeof(DESIRED_OBSERVED_KEY) - 1)
 #define DIGEST_KEY bytes_of(DESIRED_DIGEST_KEY, sizeof(DESIRED_DIGEST_KEY) - 1)
 
+static const enum syskey text_keys[DESIRED_TEXTS] = {
+	[DESIRED_RULES] = SYSKEY_ACL,
+	[DESIRED_NAMESPACES] = SYSKEY_SPACES,
+};
+
 /**
  * struct desired_sync - the connection between the copy and the store
  * @desired: the copy
@@ -45,7 +50,7 @@
  * @no_space: the last commit was refused for disk space. Only the keys of every release are sure to get some
  * @jobs: in the order of arrival
  * @committing: the job whose update is in @run, or NULL
- * @next: what it writes; zeroed while @run writes the copy back
+ * @next: what it writes; zeroed while @run writes the copy back, or only texts
  * @stored: the digest in the store; empty if there is none
  * @digests: memory of @stored, and of the digest that @run writes
  * @digest_read: reads the digest
@@ -58,7 +63,8 @@
  * @lost_version: the last version that only the digest had
  * @lost_ns: when that was first seen
  * @run: the commit
- * @steps: its steps, followed by the keys of the archives among them
+ * @steps: its steps, followed by the keys of the archives and by the texts
+ * @text_steps: those of them that replace a text, or NULL
  * @history: counters
  */
 struct desired_sync {
@@ -87,6 +93,7 @@ struct desired_sync {
 	uint64_t lost_ns;
 	struct txn_run run;
 	struct txn_step *steps;
+	struct txn_step *text_steps[DESIRED_TEXTS];
 	struct history_counters history;
 };
 
@@ -164,10 +171,28 @@ static void round_failed(struct desired_sync *s, int err)
 	round_end(s);
 }
 
+/* Return: the status of the commit. Another round does not help if a text has changed. */
+static int texts_committed(struct desired_sync *s)
+{
+	int status = s->run.status;
+
+	for (uint32_t i = 0; i < DESIRED_TEXTS; i++) {
+		const struct txn_step *step = s->text_steps[i];
+
+		if (step && !status)
+			syskeys_written(s->syskeys, text_keys[i], &s->run.version, step->value);
+		else if (step && status == -EEXIST && step->status == -EEXIST)
+			status = -ESTALE;
+		s->text_steps[i] = nullptr;
+	}
+	return status;
+}
+
 static void committed(struct txn_run *run)
 {
 	struct desired_sync *s = run->ctx;
-	bool conflict = run->status == -EEXIST || run->status == -ECANCELED;
+	const int status = texts_committed(s);
+	bool conflict = status == -EEXIST || status == -ECANCELED;
 	struct desired_state *next = s->next.state;
 
 	/* The copy has not changed since the update was derived from it. */
@@ -195,7 +220,7 @@ static void committed(struct txn_run *run)
 		s->running = false;
 		env_timer_set(s->env, &s->timer, env_random_below(s->env, BACKOFF_NS));
 	} else if (s->committing) {
-		job_end(s->committing, run->status);
+		job_end(s->committing, status);
 		round_end(s);
 	} else if (run->status) {
 		round_failed(s, run->status);
@@ -233,30 +258,84 @@ static void add_archive_steps(struct desired_sync *s, struct txn_step *step, uin
 					   .key = desired_archive_key(bytes_str(e[i].name), keys) };
 }
 
+static size_t texts_size(const struct desired_job *job)
+{
+	size_t size = 0;
+
+	for (uint32_t i = 0; job && i < DESIRED_TEXTS; i++) {
+		if (desired_text_changes(&job->texts[i]))
+			size += job->texts[i].old.len + job->texts[i].new.len;
+	}
+	return size;
+}
+
+static struct bytes copy_into(struct buf *memory, struct bytes text)
+{
+	buf_append(memory, text.data, text.len);
+	return bytes_of(memory->data + memory->len - text.len, text.len);
+}
+
+/* The job may be cancelled during the commit, so its texts are copied. */
+static void add_text_steps(struct desired_sync *s, struct buf memory)
+{
+	for (uint32_t i = 0; s->committing && i < DESIRED_TEXTS; i++) {
+		const struct desired_text *t = &s->committing->texts[i];
+
+		if (!desired_text_changes(t))
+			continue;
+		s->text_steps[i] = &s->steps[s->run.steps_n++];
+		*s->text_steps[i] = (struct txn_step){ .kind = TXN_TEST_SET,
+						       .key = syskeys_key(s->syskeys, text_keys[i]),
+						       .absent = !t->exists,
+						       .expect = copy_into(&memory, t->old),
+						       .value = copy_into(&memory, t->new) };
+	}
+}
+
+static void add_step(struct desired_sync *s, struct txn_step step)
+{
+	s->steps[s->run.steps_n++] = step;
+}
+
+static void add_state_steps(struct desired_sync *s, const struct desired_state *state,
+			    uint8_t *keys)
+{
+	add_step(s, (struct txn_step){ .kind = s->supplement.data ? TXN_WRITE : TXN_DELETE,
+				       .key = OBSERVED_KEY,
+				       .value = buf_bytes(&s->supplement) });
+	if (s->supplement.data)
+		return;
+	add_step(s,
+		 (struct txn_step){ .kind = TXN_WRITE, .key = STATE_KEY, .value = state->encoded });
+	add_archive_steps(s, s->steps + s->run.steps_n, keys);
+	s->run.steps_n += s->next.added_n + s->next.expired;
+}
+
+/* Without a @state, only texts change. */
 static int commit_start(struct desired_sync *s, const struct desired_state *state)
 {
-	const uint32_t n = 3 + s->next.added_n + s->next.expired;
-	struct txn_step *step = calloc(n, sizeof(*step) + DESIRED_ARCHIVE_KEY_MAX);
+	const uint32_t n = 3 + s->next.added_n + s->next.expired + DESIRED_TEXTS;
+	const size_t keys_size = (size_t)n * DESIRED_ARCHIVE_KEY_MAX;
+	const size_t size = texts_size(s->committing);
+	const struct bytes old = buf_bytes(&s->stored);
+	uint8_t *keys;
 
-	s->steps = step;
-	s->run = (struct txn_run){ .done = committed, .ctx = s, .steps = step, .strict = true };
-	if (!step)
+	s->steps = calloc(1, n * sizeof(*s->steps) + keys_size + size);
+	s->run = (struct txn_run){ .done = committed, .ctx = s, .steps = s->steps, .strict = true };
+	if (!s->steps)
 		return -ENOMEM;
-	*step++ = (struct txn_step){ .kind = TXN_TEST_SET,
-				     .key = DIGEST_KEY,
-				     .absent = !s->stored.len,
-				     .expect = buf_bytes(&s->stored),
-				     .value = desired_state_digest(state, s->digests[1]) };
-	*step++ = (struct txn_step){ .kind = s->supplement.data ? TXN_WRITE : TXN_DELETE,
-				     .key = OBSERVED_KEY,
-				     .value = buf_bytes(&s->supplement) };
-	if (!s->supplement.data) {
-		*step++ = (struct txn_step){ .kind = TXN_WRITE,
-					     .key = STATE_KEY,
-					     .value = state->encoded };
-		add_archive_steps(s, step, (uint8_t *)(s->steps + n));
-	}
-	s->run.steps_n = s->supplement.data ? 2 : n;
+	keys = (uint8_t *)(s->steps + n);
+	if (state || old.len)
+		add_step(s, (struct txn_step){
+				    .kind = TXN_TEST_SET,
+				    .key = DIGEST_KEY,
+				    .absent = !old.len,
+				    .expect = old,
+				    .value = state ? desired_state_digest(state, s->digests[1]) :
+						     old });
+	if (state)
+		add_state_steps(s, state, keys);
+	add_text_steps(s, buf_of(keys + keys_size, size));
 	return txn_own_start(node_txns(s->node), &s->run);
 }
 
@@ -309,7 +388,7 @@ static void run_jobs(struct desired_sync *s)
 	while ((job = due_job(s))) {
 		int err = job->n || job->author ? prepare(s, job) : 0;
 
-		if (s->next.state) {
+		if (s->next.state || (!err && texts_size(job))) {
 			s->committing = job;
 			commit(s, s->next.state);
 			return;

@@ -28,11 +28,12 @@ typedef int desired_validate_fn(const struct desired_state *before,
  * struct desired_job - a read or an update
  * @changes: borrowed until @done
  * @n: their number; with 0 and no @author, the job only brings the copy up to date
+ * @texts: change in the same transaction; borrowed until @done
  * @author: see history_apply(); borrowed until @done
  * @validate: checks the update against the version that it changes; may be NULL
  * @why: the message of @validate, if that has refused the update; otherwise empty
  * @done: called once, later; desired_current() then has the result. @err is an error of
- *	desired_state_apply() or of a transaction
+ *	desired_state_apply() or of a transaction, or -ESTALE if a key lacks its old text
  * @ctx: its argument
  * @node: private
  * @deadline_ns: private
@@ -41,6 +42,7 @@ typedef int desired_validate_fn(const struct desired_state *before,
 struct desired_job {
 	const struct desired_change *changes;
 	uint32_t n;
+	struct desired_text texts[DESIRED_TEXTS];
 	const struct wire_history_record *author;
 	desired_validate_fn *validate;
 	char why[512];

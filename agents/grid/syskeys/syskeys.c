@@ -197,6 +197,11 @@ void syskeys_written(struct syskeys *s, enum syskey key, const struct dht_versio
 
 /* --- using the copies ---------------------------------------------------------------- */
 
+struct bytes syskeys_key(const struct syskeys *s, enum syskey key)
+{
+	return s->config.keys[key];
+}
+
 struct bytes syskeys_value(const struct syskeys *s, enum syskey key)
 {
 	return bytes_of(s->copy[key].value, s->copy[key].version.len);

@@ -79,6 +79,8 @@ bool syskeys_recv(struct syskeys *s, const struct env_peer *from, const struct w
 /* All copies, encoded. Its @data is for free(), and NULL without memory. */
 struct buf syskeys_image(const struct syskeys *s);
 
+struct bytes syskeys_key(const struct syskeys *s, enum syskey key);
+
 /* The value of a copy, however old; empty if there is none. Valid until the next event. */
 struct bytes syskeys_value(const struct syskeys *s, enum syskey key);
 

@@ -21,10 +21,11 @@ static bool is_chunk_of(struct bytes key, struct bytes owner)
 
 static bool is_setting(struct bytes key)
 {
-	const struct bytes desired = LITERAL(DHT_RESERVED "desired");
+	const struct bytes desired = LITERAL(DHT_RESERVED "desired"),
+			   rules = LITERAL(DHT_RESERVED "acl");
 
 	return bytes_has_prefix(key, desired) || is_chunk_of(key, desired) ||
-	       bytes_eq(key, LITERAL(DHT_RESERVED "acl")) ||
+	       bytes_eq(key, rules) || is_chunk_of(key, rules) ||
 	       bytes_has_prefix(key, LITERAL(DHT_RESERVED "dir"));
 }
 

@@ -155,14 +155,12 @@ x backup whole >out 2>&1
 x user set revoked write a >out
 x vo revoke revoked >out
 x user del q >out 2>&1
-matches "$? $(<out)" '^2 .*may still have access to directory namespaces' "'user del' names the step that fails"
-is "$(x acl show q) $(x history last 1 | grep -c 'call: db\$ -> ')" "q none 1" "and removes the other permissions"
+matches "$? $(<out)" '^2 .*credentials of q are revoked, but its permissions may remain' "'user del' revokes even if it fails"
+is "$(x acl show q | xargs)" 'q read a q call db$' "and does nothing else"
 x restore whole replace >out 2>&1
-is "$(x acl show q) $(grep -c 'change user q' out)" "q none 0" "a restore does not give them back"
-matches "$(<out)" 'user q has no valid credentials' "and names the user"
 is "$(x acl show revoked)" "revoked read a" "a user that was only revoked gets the rules of the backup"
 x apply - <<<'users: {q: {read: b}}' >out 2>&1
-is "$? $(x acl show q) $(x user show | grep -c '^q ')" "2 q none 0" "apply creates no user that would inherit namespaces"
+is "$? $(x acl show q | grep -c 'read b') $(x user show | grep -c '^q ')" "2 0 0" "apply creates no user that would inherit namespaces"
 x dir namespace delete n10
 run_ok "it can be repeated" x user del q
 seq -f 'dir namespace delete n%g' 11 69 | x -b -
@@ -171,8 +169,6 @@ x apply - <<<'users: {audit: {read: a}}' >out
 x user renew audit out audit >renewed
 x dir namespace add jobs backend ring index n
 x dir namespace add books backend kad readers audit writers auditor,audit,@7
-x user add cut read a >out
-x dir namespace add drafts backend kad readers cut,@7
 x user add reused write old: call old >out
 x dir namespace add former backend kad readers reused,@7
 x dir namespace add present backend kad readers @7
@@ -180,8 +176,6 @@ x backup rekeyed >out 2>&1
 x user del reused >out
 x user add reused read new: >out
 x dir namespace set present readers @7,reused
-x vo revoke cut >out
-x dir namespace set drafts readers @7
 x user del audit >out
 wait_until 30 x dir provide jobs j1 n=1 >out
 x topic fetch t4 g2
@@ -193,7 +187,7 @@ id=$(x -j user add half read a | jq -r .id)
 x dir namespace add notes backend kad readers half,@7
 x vo revoke "$id" >out
 x user add half read b >out
-matches "$(x dir namespace)" 'notes .*readers @7' "a new user inherits nothing from an interrupted deletion"
+matches "$(x dir namespace)" 'notes .*readers @7' "a new user inherits nothing from a revoked one"
 x dir namespace set notes readers half,@7
 x vo revoke half >out
 matches "$(x apply - <<<'users: {half: {read: c}}') $(x dir namespace)" 'user half .removes the name.*notes [^@]*readers @7' \
@@ -208,7 +202,6 @@ is "$(grep -oE '(add|change|remove) namespace (jobs|notes) ' out | xargs)" "remo
 	"it distinguishes a redefined namespace from a removed one"
 is "$(x acl show | grep -cE '^audit +read')" 0 "nor its permissions"
 matches "$(x dir namespace)" "$closed" "also in namespaces"
-matches "$(x dir namespace | grep drafts)" 'readers @7' "even if the deletion was interrupted"
 is "$(x user show late | grep -c call) $(grep -c 'change user late' out)" "0 1" "a later user loses 'call'"
 is "$(x history last 1 | grep -cE 'user audit|permissions late')" 0 "and records only what it changes"
 is "$(x user show reused | grep -c old) $(x acl show reused | xargs) $(grep -c 'user reused keeps' out)" "0 reused read new: 1" \

@@ -68,7 +68,7 @@ static void open_secrets(struct restore *r, FILE *identity)
 static void apply(struct restore *r)
 {
 	if (r->secrets_only) {
-		restore_desired(r);
+		restore_desired(r, &(struct update){ .restored = true });
 		return;
 	}
 	if (r->system)

@@ -4,6 +4,7 @@
 #define _XOS_XOSCTL_BACKUP_RESTORE_H
 
 #include "check.h"
+#include "desired.h"
 #include "grid.h"
 #include "vnodes.h"
 
@@ -12,12 +13,6 @@
 
 /* What a restore does to a key. After KEY_OVERWRITE its content may or may not be the same. */
 enum key_change { KEY_REMOVE, KEY_CHANGE, KEY_ADD, KEY_OVERWRITE, KEY_SAME };
-
-/* In scratch memory. */
-struct name_list {
-	const char **v;
-	uint32_t n;
-};
 
 /**
  * struct restore_changes - what one pass of a restore has found
@@ -105,19 +100,18 @@ void restore_settings_check(struct restore *r);
 void restore_keys_check(struct restore *r);
 void restore_vnodes_check(struct restore *r);
 
-/* Permissions and namespaces. Returns when every node enforces the permissions. */
+/* Permissions, namespaces and entries. Returns when every node enforces the permissions. */
 void restore_settings(struct restore *r);
-void restore_desired(struct restore *r);
+/* Add the entries to @u, which may have texts, and commit it. */
+void restore_desired(struct restore *r, struct update *u);
 
 /**
  * struct changed_users - names that no longer belong to the users of the backup
  * @deleted: deleted after the backup, and they stay so
- * @half: the same, but the deletion may be unfinished
  * @reused: they exist, but none of their credentials in the backup is valid
  */
 struct changed_users {
 	struct name_list deleted;
-	struct name_list half;
 	struct name_list reused;
 };
 

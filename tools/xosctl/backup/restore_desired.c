@@ -107,17 +107,6 @@ static bool stays_deleted(const struct desired_state *saved, const struct desire
 	       !regains_credential(saved, current, e->name);
 }
 
-/* What the backup grants to a name that had no valid credentials then is restored as usual. */
-static bool stays_half_deleted(const struct desired_state *saved,
-			       const struct desired_state *current, const struct desired_entry *e)
-{
-	const struct user_view then = { saved, NULL }, now = { current, NULL };
-
-	return e && is_kind(e, DESIRED_USER) && user_half_deleted(now, e->name) &&
-	       !user_deleted(desired_find(saved, e->kind, e->name)) &&
-	       !user_half_deleted(then, e->name) && !regains_credential(saved, current, e->name);
-}
-
 /* Permissions belong to credentials, so a new user with an old name keeps its own. */
 static bool is_reused(const struct desired_state *saved, const struct desired_state *current,
 		      const struct desired_entry *e)
@@ -128,7 +117,7 @@ static bool is_reused(const struct desired_state *saved, const struct desired_st
 	if (!e || !is_kind(e, DESIRED_USER) || user_deleted(e))
 		return false;
 	then = desired_find(saved, e->kind, e->name);
-	return then && !user_deleted(then) && !user_half_deleted(now, e->name) &&
+	return then && !user_deleted(then) && !user_revoked(now, e->name) &&
 	       !regains_credential(saved, current, e->name);
 }
 
@@ -158,8 +147,6 @@ struct changed_users restore_changed_users(struct restore *r)
 			if (!user_deleted(desired_find(saved, e->kind, e->name)) &&
 			    stays_deleted(saved, current, e))
 				*SCRATCH_PUSH(&users.deleted) = scratch_printf("%s", e->name);
-			else if (stays_half_deleted(saved, current, e))
-				*SCRATCH_PUSH(&users.half) = scratch_printf("%s", e->name);
 			else if (is_reused(saved, current, e))
 				*SCRATCH_PUSH(&users.reused) = scratch_printf("%s", e->name);
 		}
@@ -169,26 +156,32 @@ struct changed_users restore_changed_users(struct restore *r)
 	return users;
 }
 
-static int write_changes(const struct desired_change *changes, uint32_t n, uint64_t *version)
+/* Only more changes than DESIRED_UPDATE_MAX take several updates. The first has the texts. */
+static int commit_in_parts(struct update rest, uint64_t *version)
 {
-	int status = EXIT_OK;
+	int status;
 
-	for (uint32_t i = 0; i < n && !status; i += DESIRED_UPDATE_MAX)
-		status = desired_write_restored(
-			changes + i, (uint32_t)min_u64(n - i, DESIRED_UPDATE_MAX), version);
+	do {
+		struct update part = rest;
+
+		part.n = (uint32_t)min_u64(rest.n, DESIRED_UPDATE_MAX);
+		status = desired_commit(&part, version);
+		rest = (struct update){ .v = rest.n > part.n ? rest.v + part.n : nullptr,
+					.n = rest.n - part.n,
+					.restored = true };
+	} while (status == EXIT_OK && rest.n);
 	return status;
 }
 
-/* A name that the backup lacks loses "call" whenever it loses its rules. Return: changes added. */
-static uint32_t remove_calls(struct restore *r, const struct desired_state *saved,
-			     const struct desired_state *current, struct desired_change *out)
+/* A name that the backup lacks loses "call" whenever it loses its rules. */
+static void remove_calls(struct restore *r, const struct desired_state *saved,
+			 const struct desired_state *current, struct update *u)
 {
 	/* The encoding of an identity-user without attributes. */
 	const struct bytes none = bytes_str("");
-	uint32_t n = 0;
 
 	if (!r->replace || r->refill || r->secrets_only || !r->report.rules)
-		return 0;
+		return;
 	for (const struct desired_entry *e = current->entries; e < current->entries + current->n;
 	     e++) {
 		if ((!is_kind(e, DESIRED_USER) && !is_kind(e, DESIRED_CALL)) ||
@@ -197,10 +190,10 @@ static uint32_t remove_calls(struct restore *r, const struct desired_state *save
 			continue;
 		restore_change_text(r, "change", e->kind,
 				    change_text(e->kind, e->name, &e->value, none));
-		out[n] = change_of(e, e);
-		out[n++].value = none;
+		update_replace(
+			u, current,
+			(struct desired_change){ .kind = e->kind, .name = e->name, .value = none });
 	}
-	return n;
 }
 
 /* After "recover" on one machine, its backups revoke all machines of the original grid. */
@@ -224,22 +217,11 @@ static bool revokes_member(const struct restore *r, const struct grid_members *m
 	return true;
 }
 
-static int merge(struct restore *r, const struct desired_state *saved,
-		 const struct desired_state *current, const struct grid_members *members)
+static void merge(struct restore *r, const struct desired_state *saved,
+		  const struct desired_state *current, const struct grid_members *members,
+		  struct update *u)
 {
-	struct desired_change *changes = calloc(saved->n + current->n, sizeof(*changes));
-	bool schedule = false;
-	int status = EXIT_OK;
-	uint32_t n = 0;
-
-	if (!changes)
-		return fail(EXIT_REFUSED, "out of memory");
 	desired_for_each(e, current, DESIRED_USER) {
-		if (stays_half_deleted(saved, current, e))
-			restore_notice(
-				r,
-				"user %s has no valid credentials, and does not get back what a deletion has removed; \"xosctl user del %s\" removes its other permissions",
-				e->name, e->name);
 		if (!r->secrets_only && is_reused(saved, current, e))
 			restore_notice(
 				r,
@@ -265,9 +247,6 @@ static int merge(struct restore *r, const struct desired_state *saved,
 					e->name);
 				continue;
 			}
-			if (stays_half_deleted(saved, current, now) && !has_calls(now))
-				continue;
-			schedule |= is_kind(e, BACKUP_SCHEDULE_KIND);
 			restore_change_text(r, now ? "change" : "add", e->kind,
 					    change_text(e->kind, e->name, now ? &now->value : NULL,
 							e->value));
@@ -276,32 +255,31 @@ static int merge(struct restore *r, const struct desired_state *saved,
 					r,
 					"programs that use the secret %s restart when it changes",
 					e->name);
-			changes[n++] = change_of(e, now);
+			*SCRATCH_PUSH(u) = change_of(e, now);
 		}
 	}
-	n += remove_calls(r, saved, current, changes + n);
-	if (n && !r->grid.dry_run) {
-		r->grid.changed = true;
-		status = write_changes(changes, n, NULL);
-		if (status == EXIT_OK && schedule)
-			authority_check_sealed();
-	}
-	free(changes);
-	return status;
+	remove_calls(r, saved, current, u);
 }
 
-void restore_desired(struct restore *r)
+void restore_desired(struct restore *r, struct update *u)
 {
-	struct desired_state *saved, *current = NULL;
+	struct desired_state *saved = has_desired(r) ? check_desired(&r->index) : NULL;
+	struct desired_state *current = NULL;
 	struct grid_members members = { .n = 0 };
 
-	if (!has_desired(r))
-		return;
-	saved = check_desired(&r->index);
 	if (saved)
 		r->status = desired_read(&current) ?: members_get(&members);
 	if (saved && r->status == EXIT_OK)
-		r->status = merge(r, saved, current, &members);
+		merge(r, saved, current, &members, u);
+	if (r->status == EXIT_OK && !r->grid.dry_run && !update_is_empty(u) &&
+	    grid_may_write(&r->grid)) {
+		r->grid.changed = true;
+		r->status = commit_in_parts(*u, NULL);
+		for (uint32_t i = 0; i < u->n && r->status == EXIT_OK; i++) {
+			if (!strcmp(u->v[i].kind, BACKUP_SCHEDULE_KIND))
+				authority_check_sealed();
+		}
+	}
 	members_free(&members);
 	free(saved);
 	free(current);
@@ -322,15 +300,11 @@ static enum restore_phase phase_of(const struct desired_entry *e)
 
 int restore_entries(const struct desired_state *saved, enum restore_phase phase)
 {
-	struct desired_change *changes = calloc(saved->n + 1, sizeof(*changes));
+	struct update u = { .restored = true };
 	struct desired_state *current = NULL;
+	int status = desired_read(&current);
 	uint64_t version = 0;
-	uint32_t n = 0;
-	int status;
 
-	if (!changes)
-		return fail(EXIT_REFUSED, "out of memory");
-	status = desired_read(&current);
 	for (const struct desired_entry *e = saved->entries;
 	     !status && e < saved->entries + saved->n; e++) {
 		if (phase_of(e) != phase || !is_restorable(saved, e) ||
@@ -339,10 +313,10 @@ int restore_entries(const struct desired_state *saved, enum restore_phase phase)
 		if (is_program_vip(e))
 			status = program_vip_release(e);
 		else
-			changes[n++] = change_of(e, NULL);
+			*SCRATCH_PUSH(&u) = change_of(e, NULL);
 	}
-	status = status ?: write_changes(changes, n, &version);
-	free(changes);
+	if (status == EXIT_OK && u.n)
+		status = commit_in_parts(u, &version) ?: desired_await(version);
 	free(current);
-	return status == EXIT_OK && n ? desired_await(version) : status;
+	return status;
 }

@@ -37,23 +37,6 @@ struct setting {
 	bool differs;
 };
 
-/* Is the text of @key as "user del" leaves it for @name? */
-static bool is_removed(struct bytes key, struct bytes text, const char *name)
-{
-	struct buf rest = buf_of(LARGE_STATIC(DIR_SPACES_TEXT), DIR_SPACES_TEXT);
-	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
-	const struct acl_rule *own;
-	uint32_t line, n;
-
-	if (bytes_eq(key, NAMESPACES))
-		return !dir_spaces_without_user(text, bytes_str(name), &rest) &&
-		       bytes_eq(buf_bytes(&rest), text);
-	if (acl_parse(rules, text, &line))
-		return false;
-	own = acl_rules_of(rules, bytes_str(name), &n);
-	return n == 1 && acl_is_none(own);
-}
-
 /* Remove the first word or line from @text, with its separator. */
 static struct bytes take_until(struct bytes *text, char separator)
 {
@@ -125,19 +108,12 @@ static int keep_access(struct bytes *text, struct bytes current, const char *use
 	return EXIT_OK;
 }
 
-/*
- * The old permissions of a deleted user would admit every other certificate with its name. A half
- * deleted one may only have been revoked, so it counts as deleted just where its access is gone.
- */
+/* The old permissions of a deleted user would admit every other certificate with its name. */
 static void skip_changed_users(struct restore *r, struct bytes key, struct setting *s)
 {
 	struct changed_users users = restore_changed_users(r);
 	struct name_list *skip = &users.deleted;
 
-	for (uint32_t i = 0; i < users.half.n; i++) {
-		if (is_removed(key, s->current.value, users.half.v[i]))
-			*SCRATCH_PUSH(skip) = users.half.v[i];
-	}
 	if (bytes_eq(key, RULES)) {
 		for (uint32_t i = 0; i < users.reused.n; i++)
 			*SCRATCH_PUSH(skip) = users.reused.v[i];
@@ -246,49 +222,52 @@ static void rules_wait(uint64_t version)
 		;
 }
 
-/* As in xosd, a name that loses its last rule gets "none". If that fails, xosd reports it. */
-static void keep_restricted(struct setting *s)
+/* A name that loses its last rule gets "none". */
+static int keep_restricted(struct setting *s)
 {
 	struct buf text = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
 	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
 	uint32_t line;
+	int added = buf_append(&text, s->saved.value.data, s->saved.value.len) ?:
+			    acl_keep_restricted(s->current.value, &text, rules, &line);
 
-	if (!buf_append(&text, s->saved.value.data, s->saved.value.len) &&
-	    acl_keep_restricted(s->current.value, &text, rules, &line) > 0)
-		s->saved.value = buf_bytes(&text);
+	if (added < 0)
+		return fail(EXIT_REFUSED,
+			    "the restored permission rules would be invalid or too many");
+	s->saved.value = buf_bytes(&text);
+	return EXIT_OK;
 }
 
-static void restore_rules(struct restore *r)
+static struct desired_text text_of_setting(const struct setting *s)
+{
+	return (struct desired_text){ .exists = s->exists,
+				      .old = scratch_copy(s->current.value),
+				      .new = scratch_copy(s->saved.value) };
+}
+
+/* Return: whether nodes must enforce the rules before the restore goes on. *@since: see rules_wait(). */
+static bool stage_rules(struct restore *r, struct update *u, uint64_t *since)
 {
 	struct setting s;
 
 	setting_read(r, RULES, &s);
 	if (r->status)
-		return;
+		return false;
 	/* An insecure grid without rules has no restrictions, so a restore never removes the last. */
 	if (!s.in_backup) {
 		if (s.differs)
 			restore_notice(
 				r, "the backup has no permission rules; those of the grid stay");
-		return;
+		return false;
 	}
-	keep_restricted(&s);
+	r->status = keep_restricted(&s);
+	if (r->status)
+		return false;
 	restore_change_lines(r, "permission", false, s.current.value, s.saved.value);
-	open_access_calls(r);
-	if (r->status || !grid_may_write(&r->grid) || r->grid.dry_run)
-		return;
-	if (s.differs) {
-		r->grid.changed = true;
-		r->status = AGENT_REQUEST(AGENT_XOSD, ctl_acl_set, NULL, NULL,
-					  .old = s.current.value, .has_old = s.exists,
-					  .new = s.saved.value);
-		if (r->status)
-			return;
-		if (!r->refill)
-			acl_note_changes(s.current.value, s.saved.value);
-		backup_notice("permission rules restored; waiting until all nodes enforce them");
-	}
-	rules_wait(s.differs ? 0 : s.version);
+	u->texts[DESIRED_RULES] = text_of_setting(&s);
+	open_access_calls(r, u);
+	*since = s.differs ? 0 : s.version;
+	return !r->status && grid_may_write(&r->grid) && !r->grid.dry_run;
 }
 
 /* Are records of @a found by the queries of @b? */
@@ -335,7 +314,17 @@ static int set_namespaces(const struct setting *s, struct bytes old, struct byte
 			     .has_old = s->exists, .new = new);
 }
 
-static void restore_namespaces(struct restore *r)
+static bool has_same_namespaces(const struct setting *s)
+{
+	struct dir_spaces *now = scratch_alloc(sizeof(*now)), *then = scratch_alloc(sizeof(*then));
+	uint32_t line;
+
+	return !dir_spaces_parse(s->current.value, now, &line) &&
+	       !dir_spaces_parse(s->saved.value, then, &line) && dir_spaces_same_names(now, then);
+}
+
+/* An update cannot add or remove a namespace. */
+static void restore_namespaces(struct restore *r, struct update *u)
 {
 	struct backup_range range;
 	struct setting s;
@@ -350,6 +339,10 @@ static void restore_namespaces(struct restore *r)
 	kept = without_unsuited(r, &s);
 	if (!grid_may_write(&r->grid) || r->grid.dry_run)
 		return;
+	if (kept.len == s.current.value.len && has_same_namespaces(&s)) {
+		u->texts[DESIRED_NAMESPACES] = text_of_setting(&s);
+		return;
+	}
 	r->grid.changed = true;
 	if (kept.len != s.current.value.len)
 		r->status = set_namespaces(&s, s.current.value, kept);
@@ -358,7 +351,15 @@ static void restore_namespaces(struct restore *r)
 
 void restore_settings(struct restore *r)
 {
-	restore_rules(r);
-	restore_namespaces(r);
-	restore_desired(r);
+	struct update u = { .restored = true, .unrecorded = r->refill };
+	uint64_t since = 0;
+	bool enforce = stage_rules(r, &u, &since);
+
+	restore_namespaces(r, &u);
+	restore_desired(r, &u);
+	if (r->status || !enforce)
+		return;
+	if (!since)
+		backup_notice("permission rules restored; waiting until all nodes enforce them");
+	rules_wait(since);
 }

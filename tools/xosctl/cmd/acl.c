@@ -11,48 +11,22 @@
 #include "acl.h"
 #include "acl_call.h"
 #include "agent.h"
+#include "backup/grid_key.h"
+#include "desired.h"
 #include "gridfile/record.h"
 #include "retry.h"
 #include "text.h"
 
-/**
- * struct text - the rules as the grid has them
- * @there: there are some
- * @len: bytes
- * @data: they
- */
-struct text {
-	bool there;
-	size_t len;
-	uint8_t *data;
-};
-
-static struct text have;
-
 static int take_text(void *ctx, uint16_t type, struct bytes msg)
 {
+	struct desired_text *t = ctx;
 	struct wire_ctl_acl m;
 
 	if (type != WIRE_CTL_ACL || wire_ctl_acl_decode(msg, &m))
 		return -EPROTO;
-	have.there = true;
-	have.len = m.text.len;
-	if (m.text.len)
-		memcpy(have.data, m.text.data, m.text.len);
+	t->exists = true;
+	t->old = scratch_copy(m.text);
 	return 0;
-}
-
-static struct bytes have_text(void)
-{
-	return bytes_of(have.data, have.len);
-}
-
-static int read_text(void)
-{
-	have.there = false;
-	have.len = 0;
-	have.data = LARGE_STATIC(ACL_TEXT_MAX);
-	return AGENT_REQUEST(AGENT_XOSD, ctl_acl_show, take_text, NULL);
 }
 
 static void print_rule(const struct acl_rule *rule)
@@ -69,20 +43,27 @@ static void print_rule(const struct acl_rule *rule)
 	print_nl();
 }
 
-static int parse_text(const struct acl_rules **out)
+int acl_rules_in(struct update *u, const struct acl_rules **out)
 {
 	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
+	struct desired_text *t = &u->texts[DESIRED_RULES];
+	int status = EXIT_OK;
 	uint32_t line;
 
 	*out = rules;
-	if (acl_parse(rules, have_text(), &line))
+	if (!t->old.data) {
+		t->old = bytes_str("");
+		status = AGENT_REQUEST(AGENT_XOSD, ctl_acl_show, take_text, t);
+		t->new = t->old;
+	}
+	if (status == EXIT_OK && acl_parse(rules, t->new, &line))
 		return fail(EXIT_REFUSED, "line %u of the rules is invalid", line);
-	return EXIT_OK;
+	return status;
 }
 
 int acl_rules_get(const struct acl_rules **out)
 {
-	return read_text() ?: parse_text(out);
+	return acl_rules_in(&(struct update){}, out);
 }
 
 bool acl_has_none(const struct acl_rules *rules, const char *who)
@@ -205,71 +186,28 @@ void acl_note_changes(struct bytes before, struct bytes after)
 	}
 }
 
-/* Replace what was read by @text. May return conflict(). */
-static int write_text(struct bytes text, bool widen)
+/* Only "del WHO none" gives a user the default permissions. With @optional, no rule need match. */
+static int stage_rule(struct update *u, const struct acl_rule *rule, bool add, bool optional,
+		      bool *locked)
 {
-	struct buf b = agent_buffer();
-	struct wire_ctl_acl_set m = {
-		.has_old = have.there, .old = have_text(), .new = text, .widen = widen
-	};
-	struct client *c = NULL;
-	int status = agent_open(AGENT_XOSD, &c), err;
-
-	if (status != EXIT_OK)
-		return status;
-	m.seq = client_next_seq(c);
-	if (wire_ctl_acl_set_encode(&m, &b))
-		return too_many();
-	err = client_call(c, buf_bytes(&b), NULL, NULL);
-	if (!err && c->text[0])
-		fprintf(stderr, "Warning: %s.\n", c->text);
-	if (!err)
-		acl_note_changes(have_text(), text);
-	return err == -EEXIST ? conflict("the rules keep being changed concurrently; try again") :
-				agent_verdict(c, err);
-}
-
-/* With @optional, no rule need match. */
-struct rule_edit {
-	const struct acl_rule *rule;
-	bool add;
-	bool optional;
-};
-
-/* Only "del WHO none" gives a user the default permissions. */
-static int try_change(void *ctx)
-{
-	const struct rule_edit *e = ctx;
-	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
 	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
-	bool widen = !e->add && acl_is_none(e->rule);
-	int err, locked, status = read_text();
+	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
+	struct desired_text *t = &u->texts[DESIRED_RULES];
+	int err = (add ? acl_add : acl_del)(t->new, rule, &out), added = 0;
 	uint32_t line;
 
-	if (status != EXIT_OK)
-		return status;
-	err = (e->add ? acl_add : acl_del)(have_text(), e->rule, &out);
 	if (err == -EINVAL)
 		return invalid_rule();
-	/* The agent does this too; here it decides whether to warn. */
-	locked = err < 0 || widen ? 0 : acl_keep_restricted(have_text(), &out, rules, &line);
-	if (err < 0 || locked == -E2BIG)
+	if (err >= 0 && (add || !acl_is_none(rule)))
+		added = acl_keep_restricted(t->new, &out, rules, &line);
+	if (err < 0 || added == -E2BIG)
 		return too_many();
-	if (!e->add && !err && e->optional)
-		return EXIT_OK;
-	if (!e->add && !err)
+	if (!add && !err && !optional)
 		return fail(EXIT_REFUSED, "there is no such rule%s",
-			    e->rule->right ? "" : "; to lift a quota, name it");
-	status = write_text(buf_bytes(&out), widen);
-	if (status == EXIT_OK && locked)
-		fprintf(stderr, "%s now has the rule none, which grants nothing\n",
-			scratch_text(e->rule->who));
-	return status;
-}
-
-static int change(const struct acl_rule *rule, bool add, bool optional)
-{
-	return retry(try_change, &(struct rule_edit){ rule, add, optional });
+			    rule->right ? "" : "; to lift a quota, name it");
+	*locked = added > 0;
+	t->new = scratch_copy(buf_bytes(&out));
+	return EXIT_OK;
 }
 
 int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bool inherit,
@@ -342,12 +280,23 @@ static int merge(const struct acl_rules *rules, const struct desired_change *cha
 	return err;
 }
 
+static int replace_lines(struct bytes *text, const struct acl_rules *rules,
+			 struct desired_change *changes, uint32_t n)
+{
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+
+	qsort(changes, n, sizeof(*changes), name_order);
+	if (merge(rules, changes, n, &out))
+		return too_many();
+	*text = scratch_copy(buf_bytes(&out));
+	return EXIT_OK;
+}
+
 int acl_lines_take(struct bytes *text, struct bytes from, const char *const *names, uint32_t n)
 {
 	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
 	struct acl_rules *source = LARGE_STATIC(sizeof(*source));
 	struct desired_change *changes = scratch_alloc(n * sizeof(*changes));
-	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
 	uint32_t line;
 
 	if (acl_parse(rules, *text, &line) || acl_parse(source, from, &line))
@@ -356,113 +305,81 @@ int acl_lines_take(struct bytes *text, struct bytes from, const char *const *nam
 		changes[i].name = names[i];
 		changes[i].value = acl_lines_of(source, bytes_str(names[i]));
 	}
-	qsort(changes, n, sizeof(*changes), name_order);
-	if (merge(rules, changes, n, &out))
-		return too_many();
-	*text = scratch_copy(buf_bytes(&out));
-	return EXIT_OK;
+	return replace_lines(text, rules, changes, n);
 }
 
-/* @rules were parsed from the text that was read last. */
-static int store_lines(const struct acl_rules *rules, const struct desired_change *changes,
-		       uint32_t n, bool *others)
+int acl_lines_stage(struct update *u, struct desired_change *changes, uint32_t n)
 {
-	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
-
-	if (merge(rules, changes, n, &out))
-		return too_many();
-	if (bytes_eq(buf_bytes(&out), have_text()))
-		return EXIT_OK;
-	if (others && (*others = acl_rules_restrict(rules, bytes_str(changes->name))))
-		return EXIT_OK;
-	return write_text(buf_bytes(&out), true);
-}
-
-struct lines_edit {
-	const struct desired_change *changes;
-	uint32_t n;
-};
-
-static int try_store_lines(void *ctx)
-{
-	const struct lines_edit *e = ctx;
 	const struct acl_rules *rules;
 
-	return acl_rules_get(&rules) ?: store_lines(rules, e->changes, e->n, nullptr);
-}
-
-int acl_lines_store(struct desired_change *changes, uint32_t n)
-{
 	if (!n)
 		return EXIT_OK;
-	qsort(changes, n, sizeof(*changes), name_order);
-	return retry(try_store_lines, &(struct lines_edit){ changes, n });
+	return acl_rules_in(u, &rules) ?:
+		       replace_lines(&u->texts[DESIRED_RULES].new, rules, changes, n);
 }
 
-struct user_edit {
-	const char *who;
-	const struct acl_rule *rules;
-	uint32_t n;
-	bool *others;
-};
-
-static int try_replace(void *ctx)
-{
-	const struct user_edit *e = ctx;
-	struct desired_change c = { .name = e->who };
-	const struct acl_rules *old = nullptr;
-	int status = acl_lines_make(e->who, e->rules, e->n, false, &c.value) ?: acl_rules_get(&old);
-
-	if (status != EXIT_OK)
-		return status;
-	return acl_lines_keep_quotas(old, e->who, &c.value) ?: store_lines(old, &c, 1, e->others);
-}
-
-int acl_rules_create(const char *who, const struct acl_rule *rules, uint32_t n, bool *others)
-{
-	*others = false;
-	return retry(try_replace, &(struct user_edit){ who, rules, n, others });
-}
-
-int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
-{
-	return retry(try_replace, &(struct user_edit){ who, rules, n, nullptr });
-}
-
-int acl_rules_delete(const char *who)
+int acl_rules_stage(struct update *u, const char *who, const struct acl_rule *rules, uint32_t n)
 {
 	struct desired_change c = { .name = who };
+	const struct acl_rules *old = nullptr;
+	int status = acl_lines_make(who, rules, n, false, &c.value) ?: acl_rules_in(u, &old);
 
-	return acl_lines_make(who, nullptr, 0, false, &c.value) ?: acl_lines_store(&c, 1);
+	status = status ?: acl_lines_keep_quotas(old, who, &c.value);
+	return status ?: replace_lines(&u->texts[DESIRED_RULES].new, old, &c, 1);
 }
 
-int acl_none_remove(const char *who)
-{
-	const struct acl_rule none = acl_none(bytes_str(who));
+/* With @call, @rule has only the name and the prefix. */
+struct rule_edit {
+	struct acl_rule rule;
+	bool call;
+	bool add;
+};
 
-	return change(&none, false, false);
+static enum call_change effect_on_calls(const struct rule_edit *e)
+{
+	if (e->call)
+		return e->add ? CALL_ADD : CALL_REMOVE;
+	if (e->add ? acl_is_none(&e->rule) : !e->rule.right)
+		return CALLS_CLEAR;
+	return e->add || acl_is_none(&e->rule) ? CALLS_MAY_INHERIT : CALLS_KEEP;
+}
+
+static int try_change(void *ctx)
+{
+	const struct rule_edit *e = ctx;
+	const char *who = scratch_text(e->rule.who);
+	const enum call_change op = effect_on_calls(e);
+	const struct desired_state *s = nullptr;
+	const struct acl_rules *rules;
+	struct update u = {};
+	int status = acl_rules_in(&u, &rules) ?: desired_read_latest(&s);
+	uint64_t version = 0;
+	bool locked = false;
+
+	if (status == EXIT_OK && !e->call)
+		status = stage_rule(&u, &e->rule, e->add,
+				    op == CALLS_CLEAR && acl_calls_exist(s, who), &locked);
+	status = status ?:
+			  acl_calls_stage(&u, s, who, op, e->call ? e->rule.prefix : bytes_str(""));
+	if (status != EXIT_OK || update_is_empty(&u))
+		return status;
+	status = desired_commit(&u, &version);
+	if (status == EXIT_OK && locked)
+		fprintf(stderr, "%s now has the rule none, which grants nothing\n", who);
+	return status == EXIT_OK && u.n ? desired_await(version) : status;
 }
 
 static int add_or_del(struct args *args, bool add)
 {
-	enum call_change calls = CALLS_KEEP;
-	bool call, has_calls = false;
-	struct acl_rule rule;
-	int status = take_rule(args, add, &rule, &call) ?: agent_need_admin();
-	const char *who;
+	struct rule_edit e = { .add = add };
+	int status = take_rule(args, add, &e.rule, &e.call) ?: agent_need_admin();
+	bool upgraded = false;
 
-	if (status != EXIT_OK)
-		return status;
-	who = scratch_text(rule.who);
-	if (call)
-		return acl_call_change(who, rule.prefix, add);
-	if (add ? acl_is_none(&rule) : !rule.right)
-		calls = CALLS_CLEAR;
-	else if (add || acl_is_none(&rule))
-		calls = CALLS_MAY_INHERIT;
-	if (calls == CALLS_CLEAR && !add)
-		status = acl_calls_exist(who, &has_calls);
-	return status ?: change(&rule, add, has_calls) ?: acl_calls_follow_rules(who, calls);
+	if (status == EXIT_OK && e.call && e.rule.prefix.len) {
+		status = grid_read_upgraded(&upgraded);
+		acl_calls_resolve(&e.rule.prefix, 1, upgraded);
+	}
+	return status ?: retry(try_change, &e);
 }
 
 static int add(struct args *args)

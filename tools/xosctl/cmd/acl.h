@@ -6,23 +6,20 @@
 #include <grid/desired/state.h>
 #include <kv/acl/acl.h>
 
-/* *@out is valid until the next call. */
+struct update;
+
+/* The rules as @u leaves them. The first call reads them into @u. *@out is valid until the next. */
+int acl_rules_in(struct update *u, const struct acl_rules **out);
+/* The same without an update. */
 int acl_rules_get(const struct acl_rules **out);
 
 /*
- * Atomically replace the permissions of @who, and its quotas for the prefixes that have one in
- * @rules. Without a permission among them, it gets "none".
+ * In @u, replace the permissions of @who, and its quotas for the prefixes that have one in @rules.
+ * Without a permission among them, it gets "none".
  */
-[[nodiscard]] int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n);
+[[nodiscard]] int acl_rules_stage(struct update *u, const char *who, const struct acl_rule *rules,
+				  uint32_t n);
 
-/* The same, but if other rules already restrict @who, leave them and set @others. */
-int acl_rules_create(const char *who, const struct acl_rule *rules, uint32_t n, bool *others);
-
-/* Replace all rules of @who, including its quotas, by "none". */
-[[nodiscard]] int acl_rules_delete(const char *who);
-
-/* Remove the rule "none" of @who. */
-int acl_none_remove(const char *who);
 bool acl_has_none(const struct acl_rules *rules, const char *who);
 
 /* The text of the rules of @who, in scratch memory. */
@@ -34,8 +31,8 @@ int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bo
 int acl_lines_keep_quotas(const struct acl_rules *old, const char *who, struct bytes *lines);
 /* In the rules *@text, replace the lines of @names with those in @from. Uses scratch memory. */
 int acl_lines_take(struct bytes *text, struct bytes from, const char *const *names, uint32_t n);
-/* Atomically give each name of @changes the lines in its value. Sorts @changes. */
-[[nodiscard]] int acl_lines_store(struct desired_change *changes, uint32_t n);
+/* In @u, give each name of @changes the lines in its value. Sorts @changes. */
+[[nodiscard]] int acl_lines_stage(struct update *u, struct desired_change *changes, uint32_t n);
 /* Note for the history how two texts of all rules differ. */
 void acl_note_changes(struct bytes before, struct bytes after);
 

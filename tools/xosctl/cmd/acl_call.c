@@ -11,10 +11,8 @@
 #include <kv/acl/acl.h>
 
 #include "acl.h"
-#include "backup/grid_key.h"
 #include "cmd.h"
 #include "desired.h"
-#include "retry.h"
 #include "scratch.h"
 #include "text.h"
 
@@ -189,19 +187,17 @@ bool acl_calls_need_none(const struct desired_state *s, const char *who, bool no
 	       !desired_find(s, DESIRED_USER, who);
 }
 
-static int store(const struct desired_state *s, const char *who, const struct calls *calls,
-		 bool keep)
+static void stage(struct update *u, const struct desired_state *s, const char *who,
+		  const struct calls *calls, bool keep)
 {
 	const bool of_user = calls_of(desired_find(s, DESIRED_USER, who)).n;
-	struct desired_change c = { .kind = of_user ? DESIRED_USER : DESIRED_CALL,
-				    .name = who,
-				    .value = acl_calls_encode(calls->v, calls->n),
-				    .remove = !calls->n && !keep && !of_user };
-	uint64_t version = 0;
+	const struct desired_change c = { .kind = of_user ? DESIRED_USER : DESIRED_CALL,
+					  .name = who,
+					  .value = acl_calls_encode(calls->v, calls->n),
+					  .remove = !calls->n && !keep && !of_user };
 
-	if (!desired_change_alters(&c, desired_find(s, c.kind, who)))
-		return EXIT_OK;
-	return desired_replace(s, &c, 1, &version) ?: desired_await(version);
+	if (desired_change_alters(&c, desired_find(s, c.kind, who)))
+		update_replace(u, s, c);
 }
 
 static int edit(struct calls *calls, struct bytes prefix, bool add)
@@ -223,62 +219,30 @@ static int edit(struct calls *calls, struct bytes prefix, bool add)
 	return EXIT_OK;
 }
 
-/* @rule is for CALL_ADD and CALL_REMOVE. */
-struct call_edit {
-	const char *who;
-	enum call_change op;
-	struct bytes rule;
-};
-
-static int try_change(void *ctx)
+int acl_calls_stage(struct update *u, const struct desired_state *s, const char *who,
+		    enum call_change op, struct bytes rule)
 {
-	const struct call_edit *c = ctx;
-	const bool widens = c->op == CALLS_MAY_INHERIT ||
-			    (c->op == CALL_REMOVE && bytes_eq(c->rule, bytes_str(none_rule)));
+	const bool widens = op == CALLS_MAY_INHERIT ||
+			    (op == CALL_REMOVE && bytes_eq(rule, bytes_str(none_rule)));
+	struct calls calls = calls_of(op == CALLS_CLEAR ? nullptr : entry_of(s, who));
 	const struct acl_rules *rules;
-	const struct desired_state *s;
-	int status = acl_rules_get(&rules) ?: desired_read_latest(&s);
-	struct calls calls;
+	int status = acl_rules_in(u, &rules);
 	bool none;
 
+	if (op == CALL_ADD)
+		status = status ?: acl_calls_check(s, who) ?: edit(&calls, rule, true);
+	else if (op == CALL_REMOVE)
+		status = status ?: edit(&calls, rule, false);
 	if (status != EXIT_OK)
 		return status;
-	none = acl_has_none(rules, c->who);
-	calls = calls_of(c->op == CALLS_CLEAR ? nullptr : entry_of(s, c->who));
-	if (c->op == CALL_ADD)
-		status = acl_calls_check(s, c->who) ?: edit(&calls, c->rule, true);
-	else if (c->op == CALL_REMOVE)
-		status = edit(&calls, c->rule, false);
-	if (!calls.n && !widens && acl_calls_need_none(s, c->who, none))
+	none = acl_has_none(rules, who);
+	if (!calls.n && !widens && acl_calls_need_none(s, who, none))
 		calls.v[calls.n++] = bytes_str(none_rule);
-	return status ?: store(s, c->who, &calls, acl_calls_need_entry(s, c->who, none));
+	stage(u, s, who, &calls, acl_calls_need_entry(s, who, none));
+	return EXIT_OK;
 }
 
-static int change(const char *who, enum call_change op, struct bytes prefix)
+bool acl_calls_exist(const struct desired_state *s, const char *who)
 {
-	struct call_edit c = { who, op, prefix };
-	bool upgraded = false;
-	int status = prefix.len ? grid_read_upgraded(&upgraded) : EXIT_OK;
-
-	c.rule = rule_of(prefix, upgraded);
-	return status ?: retry(try_change, &c);
-}
-
-int acl_call_change(const char *who, struct bytes prefix, bool add)
-{
-	return change(who, add ? CALL_ADD : CALL_REMOVE, prefix);
-}
-
-int acl_calls_exist(const char *who, bool *exist)
-{
-	const struct desired_state *s;
-	int status = desired_read_latest(&s);
-
-	*exist = status == EXIT_OK && calls_of(entry_of(s, who)).n;
-	return status;
-}
-
-int acl_calls_follow_rules(const char *who, enum call_change op)
-{
-	return change(who, op, bytes_str(""));
+	return calls_of(entry_of(s, who)).n;
 }

@@ -11,6 +11,8 @@
 
 #include <grid/desired/state.h>
 
+struct update;
+
 constexpr size_t CALL_PREFIX_MAX = 128;
 
 /* Print the rules of @who, or all for NULL, into an open array. */
@@ -23,7 +25,7 @@ int acl_calls_check(const struct desired_state *s, const char *who);
 constexpr char CALL_PREFIX_END = '*';
 #define CALL_NONE "none"
 
-/* Unescape the word after "call", in place, for acl_calls_resolve() and acl_call_change(). */
+/* Unescape the word after "call", in place, for acl_calls_resolve(). */
 int acl_call_parse(char *text, struct bytes *word);
 
 /*
@@ -36,16 +38,14 @@ struct bytes acl_call_word(struct bytes rule);
 /* Print @rule as "prefix" in JSON, and as its word in text. */
 void acl_call_print(struct bytes rule, const char *format);
 
-/* Add or remove one rule. */
-int acl_call_change(const char *who, struct bytes prefix, bool add);
-
-int acl_calls_exist(const char *who, bool *exist);
+bool acl_calls_exist(const struct desired_state *s, const char *who);
 
 /* CALLS_MAY_INHERIT is as CALLS_KEEP, but a name without "call" gets that of @client. */
 enum call_change { CALL_ADD, CALL_REMOVE, CALLS_CLEAR, CALLS_KEEP, CALLS_MAY_INHERIT };
 
-/* After a change of the other rules of @who. @op is one of CALLS_*. */
-int acl_calls_follow_rules(const char *who, enum call_change op);
+/* Add the change to @u, which has that of the other rules of @who already. @rule is for CALL_*. */
+[[nodiscard]] int acl_calls_stage(struct update *u, const struct desired_state *s, const char *who,
+				  enum call_change op, struct bytes rule);
 
 /* Does @who need an entry when it has no rule for "call"? @none: it has the rule "none". */
 bool acl_calls_need_entry(const struct desired_state *s, const char *who, bool none);

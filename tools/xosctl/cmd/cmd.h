@@ -53,8 +53,10 @@ extern const struct object object_top;
  */
 int monitor_agent(const char *agent, struct args *args);
 
-/* Remove a name from the readers and writers of all namespaces. Return: an enum xosctl_exit. */
-int dir_remove_user(const char *user);
+struct update;
+
+/* In @u, remove a name from the readers and writers of all namespaces. Return: an enum xosctl_exit. */
+int dir_stage_removal(struct update *u, const char *user);
 /* The same in a text. If that changes, @text then points to scratch memory. */
 int dir_text_remove_user(struct bytes *text, const char *user);
 

@@ -10,6 +10,7 @@
 #include <common/wire/generated/dctl.h>
 
 #include "agent.h"
+#include "desired.h"
 #include "dir_watch.h"
 #include "identity/local.h"
 #include "retry.h"
@@ -226,9 +227,8 @@ static int close_by_default(const char *name, const char **options)
 	return EXIT_OK;
 }
 
-static int edit_space(struct bytes *text, const void *ctx)
+static int edit_space(struct bytes *text, const struct edit *e)
 {
-	const struct edit *e = ctx;
 	const enum action action = e->action;
 	const char *name = e->name, *options = e->options;
 	static uint8_t result[DIR_SPACES_TEXT];
@@ -272,35 +272,27 @@ int dir_text_remove_user(struct bytes *text, const char *user)
 	return EXIT_OK;
 }
 
-static int edit_users(struct bytes *text, const void *user)
+int dir_stage_removal(struct update *u, const char *user)
 {
-	return dir_text_remove_user(text, user);
+	struct desired_text *t = &u->texts[DESIRED_NAMESPACES];
+
+	if (!t->old.data) {
+		int status = read_text();
+
+		if (status != EXIT_OK)
+			return status;
+		t->exists = have.there;
+		t->new = t->old = scratch_copy(have_text());
+	}
+	return dir_text_remove_user(&t->new, user);
 }
 
-/* Nothing is written if @edit leaves its text in place. */
-struct spaces_edit {
-	int (*edit)(struct bytes *text, const void *ctx);
-	const void *ctx;
-};
-
-static int try_change_spaces(void *ctx)
+static int try_edit(void *edit)
 {
-	const struct spaces_edit *e = ctx;
 	int status = read_text();
 	struct bytes text = have_text();
 
-	status = status ?: e->edit(&text, e->ctx);
-	return status != EXIT_OK || text.data == have.data ? status : write_text(text);
-}
-
-static int change_spaces(int (*edit)(struct bytes *text, const void *ctx), const void *ctx)
-{
-	return retry(try_change_spaces, &(struct spaces_edit){ edit, ctx });
-}
-
-int dir_remove_user(const char *user)
-{
-	return change_spaces(edit_users, user);
+	return status ?: edit_space(&text, edit) ?: write_text(text);
 }
 
 /* The default backend is ring. A stored line without a backend means kad, so ring has to be named. */
@@ -318,7 +310,7 @@ static int space_add(const char *name, const char *options)
 				"replicas, availability, parts, read and signed need 'backend kad', which loses a node's records with that node; omit them to store the records in the replicated key store");
 		options = scratch_printf(" backend=ring%s", options);
 	}
-	return change_spaces(edit_space, &(struct edit){ SPACE_ADD, name, options });
+	return retry(try_edit, &(struct edit){ SPACE_ADD, name, options });
 }
 
 /* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */
@@ -357,7 +349,7 @@ static int space_options(struct args *args, enum action action)
 	}
 	if (action == SPACE_ADD)
 		return space_add(name, options);
-	return change_spaces(edit_space, &(struct edit){ action, name, options });
+	return retry(try_edit, &(struct edit){ action, name, options });
 }
 
 static int space_delete(struct args *args)
@@ -368,7 +360,7 @@ static int space_delete(struct args *args)
 		return fail(EXIT_SYNTAX, "the name of the namespace is missing");
 	if (args_end(args) != EXIT_OK)
 		return EXIT_SYNTAX;
-	return change_spaces(edit_space, &(struct edit){ SPACE_DELETE, name, NULL });
+	return retry(try_edit, &(struct edit){ SPACE_DELETE, name, NULL });
 }
 
 static int namespace(struct args *args)

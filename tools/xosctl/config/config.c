@@ -14,7 +14,7 @@
 #include "replicas.h"
 #include "validated.h"
 
-struct update {
+struct config_update {
 	uint32_t n;
 	struct catalog_entry settings[DESIRED_CHANGES_MAX];
 	struct desired_change changes[DESIRED_CHANGES_MAX];
@@ -177,7 +177,7 @@ static int get(struct args *args)
 }
 
 /* Also accepts NAME=VALUE and NAME = VALUE. */
-static int read_change(struct args *args, struct update *u, bool remove)
+static int read_change(struct args *args, struct config_update *u, bool remove)
 {
 	char *name = args_next(args), *value = remove ? NULL : strchr(name, '=');
 	struct catalog_entry *setting = &u->settings[u->n];
@@ -212,7 +212,7 @@ static int read_change(struct args *args, struct update *u, bool remove)
 	return EXIT_OK;
 }
 
-static int set_replicas(const struct update *u)
+static int set_replicas(const struct config_update *u)
 {
 	struct replicas_state replicas = { 0 };
 	struct bytes before;
@@ -239,7 +239,7 @@ static int change(struct args *args, bool remove)
 	int status = args->argc ? EXIT_OK : fail(EXIT_SYNTAX, "the name of a setting is missing");
 	struct desired_state *state = NULL;
 	const struct desired_state *next = NULL;
-	struct update u = { .n = 0 };
+	struct config_update u = { .n = 0 };
 	uint64_t version;
 
 	while (status == EXIT_OK && args->argc)

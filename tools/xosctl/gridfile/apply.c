@@ -7,14 +7,15 @@
 #include <grid/desired/history.h>
 #include <validate/catalog.h>
 
-#include "cmd/acl.h"
 #include "cmd/cmd.h"
 #include "config/machines.h"
 #include "confirm.h"
 #include "desired.h"
 #include "failure.h"
+#include "identity/deletion.h"
 #include "lock.h"
 #include "record.h"
+#include "retry.h"
 #include "stream.h"
 #include "vnodes.h"
 
@@ -27,6 +28,7 @@ struct job {
 	bool nowait;
 	struct plan plan;
 	struct apply_lock lock;
+	struct name_list deleted;
 	uint64_t version;
 };
 
@@ -106,24 +108,16 @@ static int take_lock(struct job *j)
 	return plan_make(j->file, j->prune, &j->plan);
 }
 
-/* The rules come first, so that a new account never has the default permissions. */
-static int store(struct job *j)
+static int try_store(void *ctx)
 {
-	const struct changes rules = plan_changes(&j->plan, RULES_KIND),
-			     c = plan_changes(&j->plan, NULL);
-	int status = lock_check(&j->lock) ?: acl_lines_store(rules.v, rules.n);
+	struct job *j = ctx;
+	const struct changes c = plan_changes(&j->plan, NULL);
+	struct update u = { .v = c.v, .n = c.n, .final = true };
+	int status = lock_check(&j->lock) ?: users_stage(&j->plan, &u, &j->deleted);
 
-	if (status != EXIT_OK)
-		return status;
-	record_clear();
-	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
-		if (s->type == STEP_NOTED && !s->run)
-			history_note(s->kind, s->name, s->before, s->after);
-	}
-	failure_options.context = rules.n ? "after changing the permissions" : NULL;
-	status = desired_write(c.v, c.n, &j->version);
-	failure_options.context = NULL;
-	return status;
+	if (status == EXIT_OK && u.n > DESIRED_UPDATE_MAX)
+		return fail(EXIT_REFUSED, PLAN_TOO_LARGE, u.n, DESIRED_UPDATE_MAX);
+	return status ?: desired_commit(&u, &j->version);
 }
 
 /* The record precedes the step, so that a crash loses no earlier value. A repeat adds no second one. */
@@ -206,8 +200,8 @@ static int run_step(struct job *j, const struct step *s)
 	int status = s->prepare ? call(s->prepare, s) : EXIT_OK;
 
 	status = status ?: lock_check(&j->lock);
-	if (status != EXIT_OK || s->type == STEP_COMMAND)
-		return status ?: call(s->run, s);
+	if (status != EXIT_OK)
+		return status;
 	status = note_intent(j, s);
 	if (status != EXIT_OK) {
 		note_outcome(s);
@@ -228,7 +222,7 @@ static bool may_need(const struct step *failed, const struct step *s)
 
 static bool is_pending(const struct step *s)
 {
-	return s->changes && s->run && s->type != STEP_STORED && !s->done;
+	return s->changes && s->run && s->type == STEP_NOTED && !s->done;
 }
 
 /* After a failure, only new programs are started. Return: true if one of these did start. */
@@ -273,17 +267,6 @@ static int run_steps(struct job *j, int status)
 	return status;
 }
 
-static int prepare_stored(struct job *j)
-{
-	int status = EXIT_OK;
-
-	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
-		if (s->changes && s->prepare && s->type == STEP_STORED)
-			status = status ?: lock_check(&j->lock) ?: call(s->prepare, s);
-	}
-	return status;
-}
-
 static int carry_out(struct job *j)
 {
 	const struct changes settings = plan_changes(&j->plan, SETTING_KIND);
@@ -295,7 +278,7 @@ static int carry_out(struct job *j)
 		if (s->changes && s->asks)
 			status = status ?: confirm("The change of %s %s.", s->name, s->effect);
 	}
-	status = status ?: prepare_stored(j) ?: store(j);
+	status = status ?: retry(try_store, j);
 	if (status != EXIT_OK)
 		return status;
 	/* These come first, because a repeated command finds their entries unchanged. */
@@ -304,6 +287,7 @@ static int carry_out(struct job *j)
 			status = call(s->run, s) ?: status;
 	}
 	status = status ?: desired_await(j->version);
+	status = status ?: users_finish_deletion(&j->deleted, j->version);
 	if (status == EXIT_OK && settings.n)
 		status = config_machines_warn(settings.v, settings.n);
 	return run_steps(j, status);

@@ -147,9 +147,6 @@ int plan_make(const struct doc *file, bool prune, struct plan *out)
 	for (uint32_t i = 0; i < out->n; i++)
 		changes += out->v[i].changes;
 	if (status == EXIT_OK && changes > DESIRED_UPDATE_MAX)
-		return fail(
-			EXIT_REFUSED,
-			"the file changes %u entries, and the limit is %d; apply a part of it first",
-			changes, DESIRED_UPDATE_MAX);
+		return fail(EXIT_REFUSED, PLAN_TOO_LARGE, changes, DESIRED_UPDATE_MAX);
 	return status ?: changes_preview(out->state, plan_changes(out, NULL), &next);
 }

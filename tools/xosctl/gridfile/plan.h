@@ -11,13 +11,15 @@
 #include "change.h"
 #include "doc.h"
 
+#define PLAN_TOO_LARGE "the file changes %u entries, and the limit is %d; apply a part of it first"
+
 /**
  * enum step_type - how a step is carried out
  * @STEP_STORED: it is part of the one update of the desired state
+ * @STEP_ACCESS: the same, but it is no single entry; see users_stage()
  * @STEP_NOTED: it changes something else, and the history gets a note of it
- * @STEP_COMMAND: it runs a command that makes its own updates
  */
-enum step_type { STEP_STORED, STEP_NOTED, STEP_COMMAND };
+enum step_type { STEP_STORED, STEP_ACCESS, STEP_NOTED };
 
 /**
  * struct step - one thing that the file names, or that is pruned
@@ -31,8 +33,7 @@ enum step_type { STEP_STORED, STEP_NOTED, STEP_COMMAND };
  * @done: and has succeeded
  * @effect: what clients notice of the change, or NULL
  * @asks: a typed command asks before it causes @effect
- * @prepare: called before @run and in the main process, so later steps share its result; may be NULL.
- *	For STEP_STORED it precedes the update, which its failure prevents
+ * @prepare: called before @run and in the main process, so later steps share its result; may be NULL
  * @run: called after the update if it @changes; may be NULL
  * @await: waits until the thing runs, changed or not; may be NULL
  * @ctx: for these functions
@@ -109,6 +110,11 @@ int changes_preview(const struct desired_state *s, struct changes c,
 
 /* Run a command without its question; NULL ends the arguments. */
 __attribute__((sentinel)) int step_command(const struct object *object, const char *command, ...);
+
+struct update;
+
+/* users.c: add the steps of the type STEP_ACCESS to @u. @deleted gets the users that lose their rules. */
+int users_stage(const struct plan *p, struct update *u, struct name_list *deleted);
 
 /* For change_describe(). */
 void describe_user(struct bytes value, struct fields *out);

@@ -73,14 +73,14 @@ struct bytes record_author(void)
 	return wire_set_encode(&wire_history_record_set, &r, &b) ? bytes_str("") : buf_bytes(&b);
 }
 
-bool record_has_notes(void)
+uint32_t record_count(void)
 {
 	return notes.n;
 }
 
-void record_clear(void)
+void record_keep(uint32_t n)
 {
-	notes.n = 0;
+	notes.n = n;
 }
 
 void record_flush(void)
@@ -90,7 +90,7 @@ void record_flush(void)
 		fputs("Warning: the store is unavailable, so the history may lack this change.\n",
 		      stderr);
 	failure_options.quiet = false;
-	record_clear();
+	record_keep(0);
 }
 
 /* Read a definition without a message. Return: false if the history cannot be written. */

@@ -16,11 +16,11 @@ void history_note(const char *kind, const char *name, const struct bytes *before
 const char *record_person(void);
 /* The attribute "author" of the next update. */
 struct bytes record_author(void);
-/* Has the command changed something outside the desired state since its last update? */
-bool record_has_notes(void);
 /* Store the notes now. */
 void record_flush(void);
-/* Drop the notes, because they are stored or did not happen. */
-void record_clear(void);
+/* The number of notes. */
+uint32_t record_count(void);
+/* Drop all but the first @n notes, because they are stored or did not happen. */
+void record_keep(uint32_t n);
 
 #endif

@@ -16,6 +16,7 @@
 #include "backup/grid_key.h"
 #include "cmd/acl_call.h"
 #include "cmd/cmd.h"
+#include "identity/deletion.h"
 #include "identity/user.h"
 #include "large.h"
 
@@ -146,14 +147,6 @@ static void add_credential(struct plan *p, const char *user, uint32_t uid)
 		      &wire_identity_credential_set, &c);
 }
 
-static int run_unmap(const struct step *s)
-{
-	const struct credential *c = s->ctx;
-
-	return step_command(&object_user, "unmap", c->user, scratch_printf("%u", c->value.uid),
-			    NULL);
-}
-
 static int plan_accounts(struct plan *p, const struct user_args *u,
 			 const struct valid_credentials *valid)
 {
@@ -164,20 +157,17 @@ static int plan_accounts(struct plan *p, const struct user_args *u,
 		struct credential *c = &valid->v[i];
 		bool own = c->value.has_uid && !strcmp(c->user, u->name);
 		uint32_t at = 0;
-		struct step *s;
 
 		while (at < u->uids_n && u->uids[at] != c->value.uid)
 			at++;
 		if (at < u->uids_n && !own)
 			return user_account_taken(c);
-		if (at < u->uids_n) {
+		if (at < u->uids_n)
 			mapped[at] = true;
-		} else if (own) {
-			s = plan_add(p, STEP_COMMAND, DESIRED_CREDENTIAL, c->entry->name,
-				     &c->entry->value, NULL);
-			s->run = run_unmap;
-			s->ctx = c;
-		}
+		else if (own)
+			plan_add(p, STEP_ACCESS, DESIRED_CREDENTIAL, c->entry->name,
+				 &c->entry->value, NULL)
+				->ctx = c;
 	}
 	for (uint32_t i = 0; i < u->uids_n && status == EXIT_OK; i++) {
 		status = plan_name(p, "account", scratch_printf("%u", u->uids[i]));
@@ -212,17 +202,12 @@ static int plan_rules(struct plan *p, const struct user_args *u, const struct ac
 		status = acl_lines_keep_quotas(rules, u->name, &after);
 	if (status != EXIT_OK)
 		return status;
-	s = plan_add(p, STEP_NOTED, RULES_KIND, u->name, before.len ? &before : NULL,
+	s = plan_add(p, STEP_ACCESS, RULES_KIND, u->name, before.len ? &before : NULL,
 		     after.len ? &after : NULL);
 	s->asks = u->inherit && !grants(u) && acl_rules_restrict(rules, bytes_str(u->name));
 	if (s->asks)
 		s->effect = WIDENS;
 	return plan_name(p, "name", u->name);
-}
-
-static int leave_namespaces(const struct step *s)
-{
-	return dir_remove_user(s->name);
 }
 
 static bool file_has(const struct plan *p, const struct section *section, struct bytes name)
@@ -249,11 +234,9 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 		s->changes = true;
 		s->before = NULL;
 		s->effect = scratch_printf("\"xosctl user renew %s\" makes its password", u.name);
-		if (user_half_deleted(view, u.name)) {
-			s->prepare = leave_namespaces;
+		if (user_revoked(view, u.name))
 			s->effect = scratch_printf("removes the name from directory namespaces; %s",
 						   s->effect);
-		}
 		/* plan_rules() marks a name that loses restricting rules. */
 		s->asks = u.inherit && !grants(&u) && !acl_rules_restrict(rules, bytes_str(u.name));
 		if (s->asks)
@@ -263,11 +246,6 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 	return plan_name(p, DESIRED_USER, u.name) ?:
 		       plan_rules(p, &u, rules)	  ?:
 						    plan_accounts(p, &u, valid);
-}
-
-static int run_delete(const struct step *s)
-{
-	return step_command(&object_user, "del", s->name, NULL);
 }
 
 static bool keeps_rules(const struct plan *p, const char *name)
@@ -288,15 +266,52 @@ static int plan_users(struct plan *p, const struct doc *t)
 	desired_for_each(e, p->state, DESIRED_USER) {
 		if (plan_prunes(p, e->kind, e->name) &&
 		    (user_exists(&valid, e->name) ||
-		     (user_half_deleted(view, e->name) && !keeps_rules(p, e->name)))) {
-			struct step *s =
-				plan_add(p, STEP_COMMAND, e->kind, e->name, &e->value, NULL);
-
-			s->effect = "revokes its credentials permanently";
-			s->run = run_delete;
-		}
+		     (user_revoked(view, e->name) && !keeps_rules(p, e->name))))
+			plan_add(p, STEP_ACCESS, e->kind, e->name, &e->value, NULL)->effect =
+				"revokes its credentials permanently";
 	}
 	return status;
+}
+
+/* Another command may have changed the rules of other names since the plan was made. */
+static int stage_rules(const struct plan *p, struct update *u)
+{
+	const struct changes lines = plan_changes(p, RULES_KIND);
+	const struct acl_rules *rules = nullptr;
+	int status = lines.n ? acl_rules_in(u, &rules) : EXIT_OK;
+
+	for (const struct step *s = p->v; s < p->v + p->n && status == EXIT_OK; s++) {
+		if (s->changes && !strcmp(s->kind, RULES_KIND) &&
+		    !bytes_eq(acl_lines_of(rules, bytes_str(s->name)),
+			      s->before ? *s->before : bytes_str("")))
+			status = fail(
+				EXIT_REFUSED,
+				"another command changed the permissions of %s at the same time; nothing was done, try again",
+				s->name);
+	}
+	return status ?: acl_lines_stage(u, lines.v, lines.n);
+}
+
+int users_stage(const struct plan *p, struct update *u, struct name_list *deleted)
+{
+	const struct user_view view = { p->state, NULL };
+	int status = stage_rules(p, u);
+
+	*deleted = (struct name_list){};
+	for (const struct step *s = p->v; s < p->v + p->n && status == EXIT_OK; s++) {
+		const bool user = s->changes && !strcmp(s->kind, DESIRED_USER);
+		const struct credential *mapping = s->ctx;
+
+		if (s->type == STEP_ACCESS && !strcmp(s->kind, DESIRED_CREDENTIAL))
+			user_stage_unmap(u, view, mapping->user, mapping->value.uid);
+		else if (user && s->after && user_revoked(view, s->name))
+			status = dir_stage_removal(u, s->name);
+		else if (user && !s->after)
+			status = user_stage_deletion(u, view, s->name);
+		if (user && !s->after && !keeps_rules(p, s->name))
+			*SCRATCH_PUSH(deleted) = s->name;
+	}
+	return status ?: users_stage_rules_removal(u, deleted);
 }
 
 static void export_users(const struct desired_state *s, struct doc *out)

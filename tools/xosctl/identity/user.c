@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* user: create, change and delete the users of the grid. */
+/* user: create, change and delete the users of the grid, each in one transaction. */
 #include "user.h"
 
 #include <stdio.h>
@@ -11,8 +11,9 @@
 #include "backup/grid_key.h"
 #include "cmd/acl_call.h"
 #include "cmd/cmd.h"
+#include "deletion.h"
 #include "desired.h"
-#include "gridfile/record.h"
+#include "large.h"
 #include "retry.h"
 #include "revoke.h"
 #include "secrets.h"
@@ -20,57 +21,41 @@
 /**
  * struct job - one command
  * @args: its words
+ * @action: makes one attempt
  * @node: this machine
- * @view: the users before the command
+ * @secrets: new credentials, which all attempts share
+ * @view: the users before this attempt
  * @entry: the user's entry, or NULL
- * @entry_version: its version, or 0
- * @deleted: the command deletes the user
- * @rules_changed: it has written other access rules
- * @secrets: new credentials
- * @changes: the next update of the desired state
- * @n: their number
- * @names: memory for the names in @changes
- * @values: memory for their values
- * @used: bytes of it in use
+ * @update: what the attempt commits
  */
 struct job {
 	struct user_args args;
+	int (*action)(struct job *j);
 	struct local_node node;
+	struct secrets secrets;
 	struct user_view view;
 	const struct desired_entry *entry;
-	uint64_t entry_version;
-	bool deleted;
-	bool rules_changed;
-	struct secrets secrets;
-	struct desired_change changes[DESIRED_CHANGES_MAX];
-	uint32_t n;
-	char names[DESIRED_CHANGES_MAX][ID_TEXT_MAX];
-	uint8_t values[DESIRED_VALUE_MAX];
-	size_t used;
+	struct update update;
 };
 
-_Static_assert(USER_ACCOUNTS_MAX + 2 <= DESIRED_CHANGES_MAX, "a new user is one update");
-
-static struct bytes encode(struct job *j, const struct wire_set *set, const void *value)
+static struct bytes encode(const struct wire_set *set, const void *value)
 {
-	struct buf b = buf_of(j->values + j->used, sizeof(j->values) - j->used);
+	struct buf b = buf_of(LARGE_STATIC(DESIRED_VALUE_MAX), DESIRED_VALUE_MAX);
 
 	/* The limits of the command line keep all values far below the buffer's size. */
 	if (wire_set_encode(set, value, &b))
 		abort();
-	j->used += b.len;
-	return buf_bytes(&b);
+	return scratch_copy(buf_bytes(&b));
 }
 
 static void put_credential(struct job *j, struct xos_id id,
 			   const struct wire_identity_credential *value)
 {
-	j->changes[j->n] = (struct desired_change){
+	*SCRATCH_PUSH(&j->update) = (struct desired_change){
 		.kind = DESIRED_CREDENTIAL,
-		.name = hex_format(id.b, XOS_ID_LEN, j->names[j->n]),
-		.value = encode(j, &wire_identity_credential_set, value),
+		.name = hex_format(id.b, XOS_ID_LEN, scratch_alloc(ID_TEXT_MAX)),
+		.value = encode(&wire_identity_credential_set, value),
 	};
-	j->n++;
 }
 
 int user_account_taken(const struct credential *c)
@@ -96,83 +81,30 @@ static int put_accounts(struct job *j)
 }
 
 /* A change of credentials or rules touches the user's entry, so that concurrent commands conflict. */
-static int store_entry(struct job *j, uint64_t *version)
-{
-	struct bytes calls[WIRE_IDENTITY_CALLS_MAX];
-	const struct wire_identity_user value = { .call = { .v = calls, .n = j->args.calls_n },
-						  .deleted = j->deleted };
-	bool credentials = j->n, upgraded = false;
-	int status = j->args.calls_n ? grid_read_upgraded(&upgraded) : EXIT_OK;
-
-	if (status != EXIT_OK)
-		return status;
-	memcpy(calls, j->args.calls, j->args.calls_n * sizeof(*calls));
-	acl_calls_resolve(calls, j->args.calls_n, upgraded);
-	j->changes[j->n++] = (struct desired_change){
-		.kind = DESIRED_USER,
-		.name = j->args.name,
-		.value = j->args.permissions || !j->entry ?
-				 encode(j, &wire_identity_user_set, &value) :
-				 j->entry->value,
-		.touch = credentials || j->rules_changed,
-		.conditional = true,
-		.expected = j->entry_version,
-	};
-	return desired_write(j->changes, j->n, version);
-}
-
 static int commit(struct job *j, uint64_t *version)
 {
-	int status = EXIT_OK;
-
-	/* First, so that a credential never works with the permissions of @client. */
-	if (j->args.permissions)
-		status = acl_rules_replace(j->args.name, j->args.rules, j->args.rules_n);
-	j->rules_changed = record_has_notes();
-	return status ?: store_entry(j, version);
-}
-
-/*
- * Change the version of the name's entry, so that a command which has read it earlier cannot store
- * credentials. A name without an entry is stored as deleted, which grants nothing.
- */
-static int claim_name(struct job *j)
-{
-	const struct wire_identity_user unused = { .deleted = true };
-	const struct desired_change c = {
-		.kind = DESIRED_USER,
-		.name = j->args.name,
-		.value = j->entry ? j->entry->value : encode(j, &wire_identity_user_set, &unused),
-		.touch = true,
-		.conditional = true,
-		.expected = j->entry_version,
-	};
-
-	return desired_write(&c, 1, &j->entry_version);
-}
-
-/* Other rules for the name may be those of a concurrent command that is about to succeed. */
-static int commit_new(struct job *j, uint64_t *version)
-{
 	const struct user_args *a = &j->args;
-	bool others;
-	int status = acl_rules_create(a->name, a->rules, a->rules_n, &others);
+	struct bytes calls[WIRE_IDENTITY_CALLS_MAX];
+	const struct wire_identity_user value = { .call = { .v = calls, .n = a->calls_n } };
+	struct update *u = &j->update;
+	bool upgraded = false;
+	int status = a->calls_n ? grid_read_upgraded(&upgraded) : EXIT_OK;
 
+	memcpy(calls, a->calls, a->calls_n * sizeof(*calls));
+	acl_calls_resolve(calls, a->calls_n, upgraded);
+	if (status == EXIT_OK && a->permissions)
+		status = acl_rules_stage(u, a->name, a->rules, a->rules_n);
 	if (status != EXIT_OK)
 		return status;
-	return others ? claim_name(j) ?: commit(j, version) : store_entry(j, version);
-}
-
-static int commit_and_wait(struct job *j)
-{
-	uint64_t version = 0;
-
-	return commit(j, &version) ?: desired_await(version);
-}
-
-static bool is_own(const struct job *j, const struct credential *c)
-{
-	return !strcmp(c->user, j->args.name);
+	update_replace(u, j->view.state,
+		       (struct desired_change){
+			       .kind = DESIRED_USER,
+			       .name = a->name,
+			       .value = a->permissions || !j->entry ?
+						encode(&wire_identity_user_set, &value) :
+						j->entry->value,
+			       .touch = u->n || desired_text_changes(&u->texts[DESIRED_RULES]) });
+	return desired_commit(u, version);
 }
 
 static bool has_credential(struct user_view view, const char *name)
@@ -189,7 +121,7 @@ static bool exists(const struct job *j)
 	return has_credential(j->view, j->args.name);
 }
 
-bool user_half_deleted(struct user_view view, const char *name)
+bool user_revoked(struct user_view view, const char *name)
 {
 	const struct desired_entry *e = desired_find(view.state, DESIRED_USER, name);
 
@@ -206,40 +138,54 @@ static int check_exists(const struct job *j)
 		    pending ? ", but the grid has not finished restoring its backup" : "");
 }
 
-static int revoke_credentials(struct job *j, bool accounts)
+/* Revoke the @chosen ones, or all for NULL, as trust records, which need no store. */
+static int revoke_credentials(struct job *j,
+			      bool (*chosen)(const struct job *j, const struct credential *c))
 {
 	struct id_list ids = { .n = 0 };
 	int status = EXIT_OK;
 
 	credential_for_each(c, j->view) {
-		if (is_own(j, &c) && !c.revoked && (accounts || !c.value.has_uid))
+		if (!strcmp(c.user, j->args.name) && !c.revoked && (!chosen || chosen(j, &c)))
 			status = status ?: id_list_add(&ids, &c.id);
 	}
 	return status ?: revoke_ids(&j->node, NULL, &ids);
 }
 
-/* A full update keeps the entry, which is revoked and so only takes space. */
-static void drop_credential(struct job *j, const struct credential *c)
+/* An earlier attempt may have stored the new one. */
+static bool is_old_secret(const struct job *j, const struct credential *c)
 {
-	if (j->n < DESIRED_CHANGES_MAX - 1)
-		j->changes[j->n++] = (struct desired_change){ .kind = DESIRED_CREDENTIAL,
-							      .name = c->entry->name,
-							      .remove = true };
+	return !c->value.has_uid && !xos_id_eq(&c->id, &j->secrets.id);
 }
 
-static int new_secrets(struct job *j, int (*store)(struct job *, uint64_t *), uint64_t *version)
+static bool is_named_account(const struct job *j, const struct credential *c)
+{
+	bool named = false;
+
+	for (uint32_t i = 0; i < j->args.uids_n; i++)
+		named |= c->value.has_uid && c->value.uid == j->args.uids[i];
+	return named;
+}
+
+static int new_secrets(struct job *j, uint64_t *version)
 {
 	struct secrets *s = &j->secrets;
-	int status = secrets_make(s, &j->node, j->args.name, j->args.out, (uint16_t)j->args.days);
+	int status = EXIT_OK;
 
+	if (!s->user)
+		status = secrets_make(s, &j->node, j->args.name, j->args.out,
+				      (uint16_t)j->args.days);
 	if (status != EXIT_OK)
 		return status;
 	put_credential(j, s->id, &s->value);
+	/* A revoked password or certificate only takes space. */
 	credential_for_each(c, j->view) {
-		if (c.revoked && !c.value.has_uid)
-			drop_credential(j, &c);
+		if (c.revoked && !c.value.has_uid && j->update.n < DESIRED_CHANGES_MAX)
+			*SCRATCH_PUSH(&j->update) = (struct desired_change){
+				.kind = DESIRED_CREDENTIAL, .name = c.entry->name, .remove = true
+			};
 	}
-	status = store(j, version) ?: secrets_write(s, &j->node, j->view.state);
+	status = commit(j, version) ?: secrets_write(s, &j->node, j->view.state);
 	if (status == EXIT_OK)
 		secrets_print(s, &j->node);
 	return status;
@@ -258,158 +204,130 @@ static int add_user(struct job *j)
 		      stderr);
 	j->args.permissions = true;
 	status = put_accounts(j);
-	if (status == EXIT_OK && user_half_deleted(j->view, j->args.name))
-		status = dir_remove_user(j->args.name);
-	return status ?: new_secrets(j, commit_new, &version) ?: desired_await(version);
+	if (status == EXIT_OK && user_revoked(j->view, j->args.name))
+		status = dir_stage_removal(&j->update, j->args.name);
+	return status ?: new_secrets(j, &version) ?: desired_await(version);
 }
 
 static int change_user(struct job *j)
 {
-	return check_exists(j) ?: put_accounts(j) ?: commit_and_wait(j);
+	uint64_t version = 0;
+
+	return check_exists(j) ?: put_accounts(j) ?: commit(j, &version) ?: desired_await(version);
 }
 
+/* The old credentials work until the new ones are in their files. */
 static int renew_user(struct job *j)
 {
 	uint64_t version = 0;
-	int status = check_exists(j) ?: new_secrets(j, store_entry, &version);
+	int status = check_exists(j) ?: new_secrets(j, &version);
 
 	if (status != EXIT_OK)
 		return status;
-	return j->args.keep ? desired_await(version) : revoke_credentials(j, false);
+	return j->args.keep ? desired_await(version) : revoke_credentials(j, is_old_secret);
 }
 
-static void warn_not_deleted(const struct job *j, const char *what)
-{
-	fprintf(stderr, "Warning: user %s may still have %s; repeat 'xosctl user del %s'.\n",
-		j->args.name, what, j->args.name);
-}
-
-/* A failed step of a deletion does not stop the others. Return: the first failure. */
-static int deletion_step(const struct job *j, int before, int status, const char *what)
-{
-	if (status != EXIT_OK)
-		warn_not_deleted(j, what);
-	return before ?: status;
-}
-
-/* Its accounts stay mapped, and so locked out even if they are in the agents' group. */
-static int delete_user(struct job *j)
+/* A revocation needs no store. Return: @status, which says why the user could not be deleted. */
+static int only_revoke(struct job *j, int status)
 {
 	const char *name = j->args.name;
-	int status = user_half_deleted(j->view, name) ? EXIT_OK : check_exists(j);
+
+	if (revoke_credentials(j, nullptr) != EXIT_OK)
+		return fail(status,
+			    "user %s may still have valid credentials; repeat 'xosctl user del %s'",
+			    name, name);
+	return fail(
+		status,
+		"the credentials of %s are revoked, but its permissions %s; repeat 'xosctl user del %s' later",
+		name,
+		desired_was_fresh() ? "may remain" : "remain because the store is unavailable",
+		name);
+}
+
+static int delete_user(struct job *j)
+{
+	const struct name_list names = { &j->args.name, 1 };
+	int status = user_revoked(j->view, j->args.name) ? EXIT_OK : check_exists(j);
 	uint64_t version = 0;
 
 	if (status != EXIT_OK)
 		return status;
-	status = deletion_step(j, status, revoke_credentials(j, true), "valid credentials");
-	if (status == EXIT_OK && *j->node.dir && !j->node.status.has_stored)
-		return fail(EXIT_TIMEOUT,
-			    "the credentials of %s are revoked, but its permissions remain because "
-			    "the store is unavailable; repeat 'xosctl user del %s' later",
-			    name, name);
-	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
-	status = deletion_step(j, status, acl_rules_delete(name), "permission rules");
-	status = deletion_step(j, status, dir_remove_user(name), "access to directory namespaces");
-	/* Without this mark, "user del", "user add" and "apply" finish the deletion later. */
-	j->deleted = status == EXIT_OK;
-	j->args.permissions = true;
-	status = deletion_step(j, status, store_entry(j, &version),
-			       "the permission 'call', or credentials of a concurrent command");
-	/* The user's entry takes the place of the rule. */
-	return status || !desired_everywhere(version) ? status : acl_none_remove(name);
+	if (!desired_was_fresh())
+		return only_revoke(j, EXIT_TIMEOUT);
+	status = user_stage_deletion(&j->update, j->view, j->args.name);
+	status = status ?: users_stage_rules_removal(&j->update, &names);
+	status = status ?: desired_commit(&j->update, &version);
+	if (status != EXIT_OK)
+		return is_conflict(status) ? status : only_revoke(j, status);
+	return desired_await(version) ?: users_finish_deletion(&names, version);
 }
 
 static int unmap_user(struct job *j)
 {
-	struct id_list ids = { .n = 0 };
-	int status = EXIT_OK;
+	uint64_t version = 0;
+	int status;
 
-	for (uint32_t i = 0; i < j->args.uids_n && status == EXIT_OK; i++) {
-		bool found = false;
-
-		credential_for_each(c, j->view) {
-			if (!c.value.has_uid || c.value.uid != j->args.uids[i] ||
-			    (!is_own(j, &c) && !c.revoked))
-				continue;
-			found = true;
-			status = status ?: id_list_add(&ids, &c.id);
-			drop_credential(j, &c);
-		}
-		if (!found || !j->entry)
+	for (uint32_t i = 0; i < j->args.uids_n; i++) {
+		if (!user_stage_unmap(&j->update, j->view, j->args.name, j->args.uids[i]) ||
+		    !j->entry)
 			return fail(EXIT_REFUSED, "account %u is not mapped to user %s",
 				    j->args.uids[i], j->args.name);
 	}
-	return status ?: revoke_ids(&j->node, NULL, &ids) ?: commit(j, NULL);
+	status = desired_was_fresh() ? EXIT_OK : revoke_credentials(j, is_named_account);
+	return status ?: commit(j, &version) ?: desired_await(version);
+}
+
+static int attempt(void *ctx)
+{
+	struct desired_state *state = NULL;
+	int status = desired_read(&state);
+	struct job *j = ctx;
+
+	if (status == EXIT_OK) {
+		j->view = (struct user_view){ state, &j->node.records };
+		j->entry = desired_find(state, DESIRED_USER, j->args.name);
+		j->update = (struct update){};
+		status = j->action(j);
+	}
+	free(state);
+	return status;
 }
 
 static int run(struct args *args, unsigned int words, int (*action)(struct job *j))
 {
-	struct job *j = calloc(1, sizeof(*j));
-	struct desired_state *state = NULL;
-	int status;
+	struct job *j = scratch_alloc(sizeof(*j));
+	int status = user_args_parse(args, words, &j->args) ?: local_open(&j->node);
 
-	if (!j)
-		return fail(EXIT_REFUSED, "out of memory");
-	status = user_args_parse(args, words, &j->args) ?:
-			 local_open(&j->node)		?:
-							  desired_read(&state);
-	if (status == EXIT_OK) {
-		j->view = (struct user_view){ state, &j->node.records };
-		j->entry = desired_find(state, DESIRED_USER, j->args.name);
-		j->entry_version = j->entry ? j->entry->version : 0;
-		status = action(j);
-	}
+	j->action = action;
+	status = status ?: retry(attempt, j);
 	secrets_wipe(&j->secrets);
 	local_close(&j->node);
-	free(state);
-	free(j);
 	return status;
 }
 
-/* Not retried: the loser of two could overwrite the rules of the winner. The same holds for del(). */
 static int add(struct args *args)
 {
 	return run(args, WORDS_PERMISSIONS | WORDS_ACCOUNTS | WORDS_FILES, add_user);
 }
 
-static int try_set(struct args *args)
+static int set(struct args *args)
 {
 	return run(args, WORDS_PERMISSIONS, change_user);
 }
 
-static int set(struct args *args)
-{
-	return retry_command(try_set, args);
-}
-
-static int try_renew(struct args *args)
+static int renew(struct args *args)
 {
 	return run(args, WORDS_FILES | WORDS_KEEP, renew_user);
 }
 
-static int renew(struct args *args)
-{
-	return retry_command(try_renew, args);
-}
-
-static int try_map(struct args *args)
+static int map(struct args *args)
 {
 	return run(args, WORDS_ACCOUNTS, change_user);
 }
 
-static int map(struct args *args)
-{
-	return retry_command(try_map, args);
-}
-
-static int try_unmap(struct args *args)
-{
-	return run(args, WORDS_ACCOUNTS, unmap_user);
-}
-
 static int unmap(struct args *args)
 {
-	return retry_command(try_unmap, args);
+	return run(args, WORDS_ACCOUNTS, unmap_user);
 }
 
 static int del(struct args *args)

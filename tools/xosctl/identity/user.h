@@ -44,10 +44,10 @@ extern const struct word user_words[], acl_words[];
 
 int user_check_name(const char *name);
 /*
- * Are all credentials of this user revoked, without the mark of a completed deletion? Both an
- * unfinished "user del" and "vo revoke" leave this state. An expired certificate does not.
+ * Are all credentials of this user revoked, although it is not deleted? "vo revoke" leaves this state,
+ * and so does "user del" without a majority. An expired certificate is not revoked.
  */
-bool user_half_deleted(struct user_view view, const char *name);
+bool user_revoked(struct user_view view, const char *name);
 /* Refuse to map the account of @c to another user. */
 int user_account_taken(const struct credential *c);
 /* Parse the name and the groups in @words. */

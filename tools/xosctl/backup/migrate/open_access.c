@@ -43,7 +43,7 @@ void open_access_rules(struct restore *r, struct bytes *saved, struct bytes curr
 		*saved = scratch_copy(buf_bytes(&text));
 }
 
-void open_access_calls(struct restore *r)
+void open_access_calls(struct restore *r, struct update *u)
 {
 	const struct desired_state *s;
 
@@ -54,10 +54,7 @@ void open_access_calls(struct restore *r)
 		return;
 	backup_notice("the backup is from a release that needed no rules, so @client gets what "
 		      "clients without rules had; see 'xosctl acl show @client'");
-	if (!grid_may_write(&r->grid) || r->grid.dry_run)
-		return;
-	r->grid.changed = true;
-	r->status = acl_call_change(ACL_EVERYBODY, bytes_str(""), true);
+	r->status = acl_calls_stage(u, s, ACL_EVERYBODY, CALL_ADD, bytes_str(""));
 }
 
 bool open_access_implies(const struct restore *r, const struct desired_entry *e)

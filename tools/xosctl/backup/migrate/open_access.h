@@ -12,7 +12,7 @@
 void open_access_rules(struct restore *r, struct bytes *saved, struct bytes current);
 
 /* When these rules are restored: do the same for "call". Sets @r->status. */
-void open_access_calls(struct restore *r);
+void open_access_calls(struct restore *r, struct update *u);
 
 /* Is this entry of the grid one that such a backup stands for without having it? */
 bool open_access_implies(const struct restore *r, const struct desired_entry *e);
