@@ -282,9 +282,10 @@ static void put_value(struct batch *b, sqlite3_stmt *stmt, int i)
 	int type = sqlite3_column_type(stmt, i);
 	bool bytes = type == SQLITE_TEXT || type == SQLITE_BLOB;
 	/* The database may store text as UTF-16. */
-	const unsigned char *data = type == SQLITE_TEXT ? sqlite3_column_text(stmt, i) :
-				    bytes		? sqlite3_column_blob(stmt, i) :
-							  NULL;
+	bool converts = type == SQLITE_TEXT && xos_vnode_revision() >= 5;
+	const unsigned char *data = converts ? sqlite3_column_text(stmt, i) :
+				    bytes    ? sqlite3_column_blob(stmt, i) :
+					       NULL;
 	size_t len = bytes ? (size_t)sqlite3_column_bytes(stmt, i) : 0;
 	char real[REAL_TEXT_MAX];
 
