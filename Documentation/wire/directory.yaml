@@ -104,7 +104,7 @@ messages:
       - { name: text, type: string, max-len: 4096, doc: "Of these, that match this query." }
       - { name: from, type: u64, doc: "Records from this number on; the answer before this one named it." }
       - { name: bucket, type: u64, doc: "The records of this index bucket instead of a part. Without space, only its load and children." }
-      - { name: started, type: u64, doc: "The sender has just started, with this incarnation and without records. It needs no answer." }
+      - { name: started, type: u64, doc: "The sender has just started, with this incarnation and without records. It needs no response." }
   - name: dir-answer
     doc: Answer to dir-ask and dir-store.
     attributes:

@@ -188,7 +188,7 @@ static int time_status(const struct dir_task *t)
 	return t->space.backend == DIR_KAD ? 0 : -EHOSTUNREACH;
 }
 
-/* After a restart, only the holders know which records this node provides, and for whom. */
+/* The holders may have a record that this node has not saved, such as one from release 0.4.0. */
 static bool must_look(const struct dir_task *t)
 {
 	return (t->op->kind == DIRECTORY_WITHDRAW || t->op->user.len) && !own_is_live(t);

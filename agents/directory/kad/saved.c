@@ -45,7 +45,7 @@ int saved_write(struct directory *d, uint64_t id, struct bytes record)
 	struct store_ticket *ticket = &s->ticket[s->submitted % SAVED_WRITES_MAX];
 	uint8_t key[KEY_LEN];
 	const struct store_op op = { .key = row_key(id, key), .value = record, .del = !record.len };
-	int err = -ENOBUFS;
+	int err = -EBUSY;
 
 	if (!d->cfg.store)
 		return 0;
@@ -55,7 +55,7 @@ int saved_write(struct directory *d, uint64_t id, struct bytes record)
 	}
 	if (err) {
 		d->count.unsaved++;
-		return err == -ENOSPC && !ticket->disk_full ? -ENOBUFS : err;
+		return err == -ENOSPC && !ticket->disk_full ? -EBUSY : err;
 	}
 	s->submitted++;
 	s->rows |= !op.del;

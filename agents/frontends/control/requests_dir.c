@@ -49,6 +49,8 @@ const char *request_dir_text(int status)
 		return "the record is too long";
 	case -ENOBUFS:
 		return "this node provides too many records";
+	case -EBUSY:
+		return "this node's disk is too slow or does not respond; nothing was done";
 	case -ENOKEY:
 		return "the namespace requires signed records, and this node has no certificate (xosctl vo)";
 	case -EDQUOT:

@@ -307,7 +307,7 @@ static int space_add(const char *name, const char *options)
 		if (!is_valid(scratch_printf("%s backend=ring", line)))
 			return fail(
 				EXIT_SYNTAX,
-				"replicas, availability, parts, read and signed need 'backend kad', which loses a node's records with that node; omit them to store the records in the replicated key store");
+				"replicas, availability, parts, read and signed need 'backend kad', where only the providing node has a record on disk; omit them to use the replicated key store");
 		options = scratch_printf(" backend=ring%s", options);
 	}
 	return retry(try_edit, &(struct edit){ SPACE_ADD, name, options });
