@@ -11,10 +11,10 @@
 #define PIECE	    500
 #define PIECE_BYTES (2UL * 1024 * 1024)
 /*
- * Ends the name of a key until it is complete. Its prefix, and so its permissions, stay. The UUID keeps
+ * Ends the name of a key until it is complete. Its prefix, and so its permissions, stay. The digits keep
  * the name apart from users' keys. It is constant, so that an import finds what an interrupted one left.
  */
-#define SUFFIX	    ":xos-import-a1aadbdb-3f97-4ebd-ad4b-e00e37a684ad"
+#define SUFFIX	    ":xos-import-a1aadbdb"
 
 struct copy {
 	struct import *im;
