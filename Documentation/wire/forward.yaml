@@ -98,6 +98,7 @@ attribute-sets:
       - { name: user, type: binary, max-len: 63, required: true, doc: Empty for an administrator. }
       - { name: if-version, type: u64, doc: The version that the record must have. }
       - { name: due-ms, type: u64, doc: "Remove the record only if it has expired, and its entry for this time in the expiry index." }
+      - { name: default-ttl, type: flag, doc: "The client chose no lifetime, so the change must not replace a permanent record." }
 
 messages:
   - name: forward-probe

@@ -434,7 +434,8 @@ struct xos_dir_answer {
  * @n: how many, at most XOS_DIR_ATTRS_MAX
  * @options: options and result; NULL for none
  *
- * Return: 0; -EEXIST the record has another version; -ENODEV no such namespace; -EDQUOT it is
+ * Return: 0; -EALREADY the record is permanent, and the options have no lifetime;
+ * -EEXIST the record has another version; -ENODEV no such namespace; -EDQUOT it is
  * full; -EACCES, -EPERM no permission; -EOPNOTSUPP an option needs backend ring; -EINVAL,
  * -EMSGSIZE a bad or too large record; -ENOBUFS, -EHOSTUNREACH try again; -ETIMEDOUT it may or
  * may not be done.

@@ -170,6 +170,8 @@ static int change(struct dir_writer *w, struct dir_write *c, const struct stored
 		return -EEXIST;
 	if (live && !dir_may_replace(w->d, op->user, &old->m))
 		return -EPERM;
+	if (op->record.len && op->default_ttl && live && old->m.has_written)
+		return -EALREADY;
 	if (op->record.len)
 		return provide(w, c, old, live);
 	remove_record(w, c, old);

@@ -99,6 +99,7 @@ void ring_dir_change(struct dir_task *t)
 	}
 	w->request = (struct wire_forward_change){ .record = buf_bytes(&record),
 						   .user = op->user,
+						   .default_ttl = !op->ttl_ms && !op->permanent,
 						   .if_version = op->if_version,
 						   .has_if_version = op->conditional };
 	w->key_len = dir_index_record(&t->space, m.key, &m.provider, w->key);

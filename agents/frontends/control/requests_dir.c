@@ -61,6 +61,8 @@ const char *request_dir_text(int status)
 		return "a machine or another user has the record with this key; choose another key";
 	case -EEXIST:
 		return "the record does not have the expected version; read it again";
+	case -EALREADY:
+		return "the record is permanent; repeat 'permanent' to keep it so, or give it a ttl";
 	case -EOPNOTSUPP:
 		return "owners, permanent records, conditions and positions need a namespace with backend ring";
 	case -ESTALE:

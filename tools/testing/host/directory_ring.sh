@@ -32,7 +32,8 @@ is "$(field 2 j owner) $(field 2 j permanent)" "sched true" "a record belongs to
 run_fail_with 'record exists' "if-absent refuses it" ctl 1 dir provide jobs j state=x owner sched if-absent
 wait_until 60 ctl 1 dir provide jobs j state=taken owner sched permanent if-version "$v" >/dev/null
 is "$(field 2 j attributes.state)" taken "another node updates it"
-run_fail_with 'expected version' "but not with the old version" ctl 2 dir provide jobs j state=x owner sched if-version "$v"
+run_fail_with 'is permanent' "but does not make it expire unasked" ctl 1 dir provide jobs j state=x owner sched
+run_fail_with 'expected version' "nor with the old version" ctl 2 dir provide jobs j state=x owner sched if-version "$v"
 run_fail_with 'expected version' "nor withdraws it" ctl 2 dir withdraw jobs j owner sched if-version "$v"
 run_fail_with 'no such record' "nor as another owner" ctl 2 dir withdraw jobs j owner other
 run_ok "its owner withdraws it" ctl 2 dir withdraw jobs j owner sched
