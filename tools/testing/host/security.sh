@@ -51,7 +51,9 @@ is "$(tls -T fields -E occurrence=a -e tls.handshake.type | tr ',' '\n' | grep .
 	"of handshakes only the two hellos can be seen"
 is "$(tls -T fields -e tls.handshake.extensions.supported_version -Y 'tls.handshake.type == 2' | sort -u)" 0x0304 \
 	"every stream is TLS 1.3"
-prints_nothing "every stream is TLS" tls -Y 'tcp.len > 0 && !tls && !tcp.reassembled_in && !tcp.segment_data'
+# tshark does not decode a segment twice.
+prints_nothing "every stream is TLS" tls -Y 'tcp.len > 0 && !tls && !tcp.reassembled_in && !tcp.segment_data &&
+	!tcp.analysis.retransmission && !tcp.analysis.spurious_retransmission'
 cat >"$XOS_TMP/datagrams.py" <<'PY'
 import sys
 kinds, bad = {}, 0
