@@ -60,19 +60,19 @@ bool health_describe(const struct health_table *t, enum health_id id, const char
 	return p->level != HEALTH_OK;
 }
 
-#define NAMES_HIDDEN "; only administrators see the names"
+#define NAMES_HIDDEN(text) (text "; only administrators see the names")
 
 void problem_redact(struct problem *p)
 {
 	static const char *const texts[HEALTH_COUNT] = {
 		[HEALTH_topic_full] =
-			"a topic refuses messages because its backlog is full" NAMES_HIDDEN,
+			NAMES_HIDDEN("a topic refuses messages because its backlog is full"),
 		[HEALTH_group_abandoned] =
-			"a topic keeps its messages for an abandoned reader" NAMES_HIDDEN,
+			NAMES_HIDDEN("a topic keeps its messages for an abandoned reader"),
 		[HEALTH_reader_losing] =
-			"a consumer group or subscriber has lost messages" NAMES_HIDDEN,
+			NAMES_HIDDEN("a consumer group or subscriber has lost messages"),
 		[HEALTH_dead_letters] =
-			"a consumer group has failed to process some messages" NAMES_HIDDEN,
+			NAMES_HIDDEN("a consumer group has failed to process some messages"),
 	};
 
 	for (enum health_id id = 0; id < HEALTH_COUNT; id++) {
