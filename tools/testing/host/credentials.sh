@@ -95,8 +95,8 @@ if [ "$(id -u)" = 0 ]; then
 	views() { "$@" -j doctor; "$@" -j status; "$@" -j node list; } 2>&1
 	abandoned() { [[ $(views on 2) == *'ungroup payroll clerks'* ]]; }
 	run_ok "a problem names a topic and its group" wait_until 90 abandoned
-	views account 40001 >views
-	is "$(grep -c 'payroll\|clerks' views) $(grep -qw group_abandoned views && echo reported)" '0 reported' \
+	views account 40001 >seen
+	is "$(grep -c 'payroll\|clerks' seen) $(grep -qw group_abandoned seen && echo reported)" '0 reported' \
 		"but not to the account"
 	on 1 topic ungroup payroll clerks
 	run_ok "queries the directory" account 40001 dir query nodes
