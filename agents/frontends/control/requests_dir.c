@@ -49,8 +49,6 @@ const char *request_dir_text(int status)
 		return "the record is too long";
 	case -ENOBUFS:
 		return "this node provides too many records";
-	case -EBUSY:
-		return "this node's disk is too slow or does not respond; nothing was done";
 	case -ENOKEY:
 		return "the namespace requires signed records, and this node has no certificate (xosctl vo)";
 	case -EDQUOT:
@@ -142,7 +140,11 @@ static struct dir_request *dir_request(struct requests *all, struct control_clie
 static void changed(struct directory_op *op)
 {
 	struct dir_request *r = op->ctx;
-	const char *text = request_dir_text(op->status);
+	/* A query can also end with EBUSY, but not because of the disk. */
+	const char *text =
+		op->status == -EBUSY ?
+			"this node's disk is too slow or does not respond; nothing was done" :
+			request_dir_text(op->status);
 
 	if (op->status == -EROFS) {
 		text = "this user has no permission 'write' (xosctl acl), and the namespace does not list it as a writer";
