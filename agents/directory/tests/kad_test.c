@@ -33,6 +33,7 @@ struct peer {
 	struct env_peer self;
 	struct directory *d;
 	void *mem;
+	size_t size;
 };
 
 static struct grid {
@@ -102,7 +103,6 @@ static void start(uint32_t i)
 					.bootstrap = bootstrap,
 					.next_member = next_member,
 					.ctx = p };
-	size_t size = directory_arena_size(&cfg);
 	struct arena arena;
 
 	test_env_init(&p->test, &grid.now_ns, &grid.timers, &grid.rng);
@@ -113,9 +113,10 @@ static void start(uint32_t i)
 	for (uint32_t k = 0; k < XOS_ID_LEN && !p->d; k++)
 		p->self.id.b[k] = (uint8_t)rng_next(&grid.rng);
 	/* Hardly any of it is touched. */
-	p->mem = calloc(1, size);
+	p->size = directory_arena_size(&cfg);
+	p->mem = calloc(1, p->size);
 	assert_non_null(p->mem);
-	arena_init(&arena, p->mem, size);
+	arena_init(&arena, p->mem, p->size);
 	p->d = directory_init(&arena, &p->env, &p->self, &cfg);
 	directory_run(p->d);
 }
@@ -317,14 +318,15 @@ static void test_holder_that_missed_a_change(void **state)
 /* Node 0 has no bootstrap peer, so it comes back with an empty routing table. */
 static void restart_first(void)
 {
-	struct directory *d = grid.peer->d;
+	uintptr_t mem = (uintptr_t)grid.peer->mem;
 
-	timers_cancel(&grid.timers, &d->kad.timer);
-	timers_cancel(&grid.timers, &d->own.timer);
-	for (uint32_t i = 0; i < KAD_LOOKS; i++)
-		timers_cancel(&grid.timers, &d->kad.look[i].timer);
-	for (uint32_t i = 0; i < OWN_SENDS_MAX; i++)
-		timers_cancel(&grid.timers, &d->own.send[i].timer);
+	/* Cancelling reorders the heap, so the search begins again. */
+	for (uint32_t i = 1; i <= grid.timers.count; i++) {
+		if ((uintptr_t)grid.heap[i].timer - mem < grid.peer->size) {
+			timers_cancel(&grid.timers, grid.heap[i].timer);
+			i = 0;
+		}
+	}
 	free(grid.peer->mem);
 	start(0);
 }
