@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The key of a row is PREFIX and the number of the record. Its value is the record. */
+/*
+ * Format 1: the key of a row is PREFIX and the number of the record, and its value is the record.
+ * Another layout needs another prefix.
+ */
 #include <directory/dir_priv.h>
 
 #include <common/base/be.h>
