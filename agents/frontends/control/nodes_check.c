@@ -28,14 +28,10 @@ static void check(void *ctx)
 			"the readers of the namespace nodes are unknown, because the key store does not respond; try again, or see 'xosctl status'");
 }
 
-void nodes_check_start(struct nodes_check *c, struct request *req, struct bytes text,
-		       struct bytes user, void (*allowed)(struct request *req))
+void nodes_check_start(struct nodes_check *c, struct request *req, struct bytes user,
+		       void (*allowed)(struct request *req))
 {
-	struct query_error why;
-	struct query q;
-
-	/* A text that does not parse reads nothing; the caller reports the error. */
-	if (!user.len || query_parse(text, &q, &why) || !q.dynamic) {
+	if (!user.len) {
 		allowed(req);
 		return;
 	}
@@ -46,6 +42,19 @@ void nodes_check_start(struct nodes_check *c, struct request *req, struct bytes 
 	xassert(user.len < sizeof(c->user));
 	memcpy(c->user, user.data, user.len);
 	check(c);
+}
+
+void nodes_check_query(struct nodes_check *c, struct request *req, struct bytes text,
+		       struct bytes user, void (*allowed)(struct request *req))
+{
+	struct query_error why;
+	struct query q;
+
+	/* A text that does not parse reads nothing; the caller reports the error. */
+	if (!user.len || query_parse(text, &q, &why) || !q.dynamic)
+		allowed(req);
+	else
+		nodes_check_start(c, req, user, allowed);
 }
 
 void nodes_check_stop(struct nodes_check *c)

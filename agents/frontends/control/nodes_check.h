@@ -24,8 +24,12 @@ struct nodes_check {
 	struct env_timer timer;
 };
 
-/* Call @allowed, perhaps at once, if @user may run the query @text. Otherwise end the request. */
-void nodes_check_start(struct nodes_check *c, struct request *req, struct bytes text,
+/* Call @allowed, perhaps at once, if @user may read the namespace. Otherwise end the request. */
+void nodes_check_start(struct nodes_check *c, struct request *req, struct bytes user,
+		       void (*allowed)(struct request *req));
+
+/* The same, but the query @text needs no permission unless it has a "where". */
+void nodes_check_query(struct nodes_check *c, struct request *req, struct bytes text,
 		       struct bytes user, void (*allowed)(struct request *req));
 
 /* Harmless if it is not running. */

@@ -250,7 +250,7 @@ void request_select(struct requests *all, struct control_client *client, uint32_
 	if (args->owner.len)
 		memcpy(r->owner, args->owner.data, args->owner.len);
 	r->one_machine = args->one_machine;
-	nodes_check_start(&r->check, &r->req, bytes_of(r->text, r->len),
+	nodes_check_query(&r->check, &r->req, bytes_of(r->text, r->len),
 			  args->reader ? *args->reader : bytes_str(user->admin ? "" : user->name),
 			  run);
 }

@@ -220,8 +220,6 @@ static bool join(struct where_request *w, const struct wire_dctl_select *m)
 	struct query_error why;
 	struct query q;
 
-	if (!bytes_eq(m->space, bytes_str(DIR_NODES)))
-		return false;
 	for (size_t i = 0; i < text.len - m->where.len; i++)
 		w->where_at += (text.data[i] & 0xc0) != 0x80;
 	w->joined = text;
@@ -323,9 +321,10 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 	w->query = m.query;
 	if (!request_dir_user(&w->req, m.user, w->user, &w->op))
 		return;
-	if (join(w, &m)) {
+	if (!bytes_eq(m.space, bytes_str(DIR_NODES)))
+		nodes_check_query(&w->check, &w->req, m.query, w->op.user, query_machines);
+	else if (join(w, &m))
 		run_joined(w);
-		return;
-	}
-	nodes_check_start(&w->check, &w->req, m.query, w->op.user, query_machines);
+	else
+		nodes_check_start(&w->check, &w->req, w->op.user, query_machines);
 }

@@ -33,6 +33,7 @@ struct machine {
  * @names_n: how many
  * @at: the one that is being fetched
  * @any: a candidate has one of them
+ * @dynamic: the machines supply all attributes, so each is evaluated once and without records
  * @partial: a machine or a record may be missing
  * @error: a record could not be evaluated or ranked; @w->error explains it
  * @scanning: @scan is running, else @select
@@ -50,6 +51,7 @@ struct join {
 	uint32_t names_n;
 	uint32_t at;
 	bool any;
+	bool dynamic;
 	bool partial;
 	int error;
 	bool scanning;
@@ -189,14 +191,11 @@ static int choose(struct join *j)
 
 /* --- the records ------------------------------------------------------------------------- */
 
-/* A record's own attributes take precedence. A machine shows its values without their type. */
-static void merge(struct join *j, const struct machine *m, const struct directory_item *item)
+/* What @j->set has already takes precedence. A machine shows its values without their type. */
+static void merge(struct join *j, const struct machine *m)
 {
-	struct attr a = { .name = bytes_str("key"), .type = ATTR_STRING, .text = item->key }, own;
+	struct attr a, own;
 
-	j->set = *item->attrs;
-	if (!attr_set_get(&j->set, a.name, &own))
-		attr_set_put(&j->set, &a);
 	for (const struct value *v = m->values; v; v = v->next) {
 		if (attr_set_get(&j->set, v->name, &own))
 			continue;
@@ -212,17 +211,13 @@ static void merge(struct join *j, const struct machine *m, const struct director
 	}
 }
 
-static void record_found(struct directory_op *op, const struct directory_item *item)
+static void evaluate(struct join *j, struct machine *m)
 {
-	struct join *j = op->ctx;
-	struct machine *m = machine_of(j, &item->provider);
 	struct found_extra e = { .home = NULL };
 	const struct query *q = &j->q;
 	char shown[FOUND_SHOW_MAX];
 
-	if (!m)
-		return;
-	merge(j, m, item);
+	merge(j, m);
 	notes_take(&j->notes, q, &j->set);
 	if (query_eval(q, &j->set) != TRI_TRUE || !rank_group(q, &j->set, &q->spread, &e.spread) ||
 	    !rank_group(q, &j->set, &q->same, &e.same))
@@ -242,14 +237,46 @@ static void record_found(struct directory_op *op, const struct directory_item *i
 	m->extra = e;
 }
 
+static void conclude(struct join *j)
+{
+	struct notes_context c = { .text = j->w->op->text,
+				   .noun = j->dynamic ? "machine" : "record or machine",
+				   .known = &j->set,
+				   .exhaustive = !j->partial };
+
+	notes_format(&j->notes, &j->q, &c, j->w->op->warnings);
+	j->w->op->ambiguous = notes_ambiguous(&j->notes);
+	join_end(j, j->error ?: choose(j));
+}
+
+static void evaluate_machines(struct join *j)
+{
+	for (struct machine *m = j->m; m < j->m + j->w->n; m++) {
+		attr_set_init(&j->set);
+		evaluate(j, m);
+	}
+	conclude(j);
+}
+
+static void record_found(struct directory_op *op, const struct directory_item *item)
+{
+	struct attr key = { .name = bytes_str("key"), .type = ATTR_STRING, .text = item->key }, own;
+	struct join *j = op->ctx;
+	struct machine *m = machine_of(j, &item->provider);
+
+	if (!m)
+		return;
+	j->set = *item->attrs;
+	if (!attr_set_get(&j->set, key.name, &own))
+		attr_set_put(&j->set, &key);
+	evaluate(j, m);
+}
+
 static void read_page(struct join *j);
 
 static void page_read(struct directory_op *op)
 {
 	struct join *j = op->ctx;
-	struct notes_context c = { .text = j->w->op->text,
-				   .noun = "record or machine",
-				   .known = &j->set };
 
 	j->partial = j->partial || op->outcome == DIRECTORY_PARTIAL;
 	if (j->error || op->status) {
@@ -258,10 +285,7 @@ static void page_read(struct directory_op *op)
 		memcpy(j->cursor, op->cursor, sizeof(j->cursor));
 		read_page(j);
 	} else {
-		c.exhaustive = !j->partial;
-		notes_format(&j->notes, &j->q, &c, j->w->op->warnings);
-		j->w->op->ambiguous = notes_ambiguous(&j->notes);
-		join_end(j, choose(j));
+		conclude(j);
 	}
 }
 
@@ -326,6 +350,10 @@ static void fetch_next(struct join *j)
 	struct query_error why;
 	struct query first;
 
+	if (j->at == j->names_n && j->dynamic) {
+		evaluate_machines(j);
+		return;
+	}
 	if (j->at == j->names_n && j->any) {
 		read_page(j);
 		return;
@@ -335,13 +363,14 @@ static void fetch_next(struct join *j)
 		w->needless(w->op);
 		return;
 	}
-	if (query_parse(expr, &first, &why) || !first.root)
+	/* The first expression only narrows the search, and a "where" cannot stand in parentheses. */
+	if (query_parse(expr, &first, &why) || !first.root || first.dynamic)
 		expr = bytes_str("true");
 	else if (first.clauses)
 		expr.len = first.clauses - 1U;
-	snprintf(text, sizeof(text), "has %.*s and (%.*s) show %.*s", (int)name.len,
-		 (const char *)name.data, (int)expr.len, (const char *)expr.data, (int)name.len,
-		 (const char *)name.data);
+	snprintf(text, sizeof(text), "(%.*s) %s has %.*s show %.*s", (int)expr.len,
+		 (const char *)expr.data, j->dynamic ? "where" : "and", (int)name.len,
+		 (const char *)name.data, (int)name.len, (const char *)name.data);
 	j->select = (struct select_op){ .found = value_found, .done = values_done, .ctx = j };
 	if (!select_start(w->all->select, &j->select, bytes_str(text), &why))
 		return;
@@ -387,7 +416,9 @@ void where_join_start(struct where_join *w)
 	j->w = w;
 	/* The directory explains what is wrong with any other query. */
 	if (w->n && !query_parse(w->op->text, &j->q, &why) && j->q.mode != QUERY_EXPLAIN &&
-	    !j->q.claim && !j->q.with_n && !j->q.fresh_ms && !j->q.cursor_len)
+	    !j->q.claim && !j->q.with_n && !j->q.fresh_ms && !j->q.cursor_len) {
+		j->dynamic = bytes_eq(w->op->space, bytes_str(DIR_NODES));
 		collect_names(j);
+	}
 	fetch_next(j);
 }

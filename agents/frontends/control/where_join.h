@@ -3,6 +3,9 @@
  * The second step of "select ... from NAMESPACE where ..." when it names static attributes.
  * Their values are fetched from the machines, one query for each, and the expression is
  * evaluated here over every record of the namespace together with them.
+ *
+ * In "nodes" the machines supply the dynamic attributes too, and no record is read. The caller
+ * checks the readers.
  */
 #ifndef _XOS_CONTROL_WHERE_JOIN_H
 #define _XOS_CONTROL_WHERE_JOIN_H

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 58
+plan 61
 
 grid_built
 
@@ -28,16 +28,22 @@ run_ok "a grid of three comes up" grid up 3
 for i in 0 1 2; do
 	ctl $i attr set slots 4
 	ctl $i attr set speed $((10 * i + 10))
-	wait_until 30 ctl $i dir provide nodes "extra$i" queue=$((30 - 10 * i)) >/dev/null
+	wait_until 30 ctl $i dir provide nodes "extra$i" queue=$((30 - 10 * i)) ttl 1h >/dev/null
 done
 wait_until 60 whole
 
 gives "m1 m2" "'where' sees static and dynamic attributes" hosts true where 'queue / speed <= 1 and load1 >= 0'
 gives "m1 m2" "so does the order, in one argument" hosts 'has slots where true order by queue / speed limit 2'
+gives "m1 m2" "after a limit, the attributes of several records still count together" \
+	hosts 'limit 3' where 'queue / speed <= 1 and load1 >= 0'
+ctl 0 dir provide nodes boast speed=99 >/dev/null
+gives "m2" "and no record overrides a static attribute" hosts 'limit 3' where 'speed > 25'
+ctl 0 dir withdraw nodes boast >/dev/null
 wait_until 30 ctl 0 dir namespace add offers backend ring
 for i in 0 1 2; do wait_until 30 ctl $i dir provide offers o price=$((i == 1 ? 50 : 40)); done
 gives "m1 m2" "records of any namespace are combined with static attributes" \
 	hosts true from offers where 'price / speed < 3 and kernel > 2.6'
+gives "m2" "after a first step that has a 'where'" hosts 'true where queue < 15' from offers where 'price / speed < 3'
 gives "m2" "also in the clauses" hosts 'has slots' from offers where 'order by price / speed spread rack max 1 limit 1'
 gives "m2" "and the result can be claimed" hosts true where 'queue < 25 order by queue spread rack max 1 limit 1 claim 1h as best'
 gives "m2" "a repeated claim keeps its machine, even if another is better" \

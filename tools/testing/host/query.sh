@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 88
+plan 89
 
 grid_built
 
@@ -95,6 +95,7 @@ ctl 0 dir namespace set nodes readers pay writers pay
 is "$(status select "{\"query\": \"$secret\"}")" 403 "but only the readers of nodes, once it has some"
 is "$(status select '{"query": "true where has ipmi-password limit 1 claim 1h as job"}')" 403 "also in a claim"
 is "$(status select/from '{"query": "true", "space": "nodes", "where": "has ipmi-password"}')" 403 "and with 'from nodes'"
+is "$(status select/from '{"query": "limit 3", "space": "nodes", "where": "has ipmi-password limit 1"}')" 403 "also after a limit"
 ctl 0 dir namespace set long-ring readers default
 is "$(status select/from "{\"query\": \"$secret\", \"space\": \"long-ring\", \"where\": \"true\"}")" 403 "and before another 'from'"
 is "$(status select '{"query": "true"}') $(status select/from '{"query": "true", "space": "long-ring", "where": "true"}')" "ok ok" "other queries need no permission"
