@@ -116,6 +116,8 @@ struct directory_item {
  *	-ESRCH: withdraw: this node provides no such record;
  *	-EMSGSIZE: provide: the record is longer than DIR_RECORD_MAX;
  *	-ENOBUFS: provide: this node provides too many records;
+ *	-EBUSY: provide, withdraw: too many changes wait for this node's disk;
+ *	-EALREADY: provide: a permanent record would get the default lifetime;
  *	-ENOKEY: provide, withdraw: the record cannot be signed;
  *	-EDQUOT: provide: the namespace is full;
  *	-EACCES: @user lacks permission;

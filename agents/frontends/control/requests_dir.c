@@ -140,12 +140,14 @@ static struct dir_request *dir_request(struct requests *all, struct control_clie
 static void changed(struct directory_op *op)
 {
 	struct dir_request *r = op->ctx;
-	/* A query can also end with EBUSY, but not because of the disk. */
-	const char *text =
-		op->status == -EBUSY ?
-			"this node's disk is too slow or does not respond; nothing was done" :
-			request_dir_text(op->status);
+	const char *text = request_dir_text(op->status);
 
+	/* Clients know ENOBUFS as a reason to try again. */
+	if (op->status == -EBUSY) {
+		request_end(&r->req, -ENOBUFS,
+			    "this node's disk is too slow or does not respond; nothing was done");
+		return;
+	}
 	if (op->status == -EROFS) {
 		text = "this user has no permission 'write' (xosctl acl), and the namespace does not list it as a writer";
 		if (bytes_eq(op->space, bytes_str(DIR_NODES)))
