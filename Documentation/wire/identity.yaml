@@ -29,6 +29,7 @@ attribute-sets:
       - { name: expires, type: u64, doc: "When that certificate expires, in seconds since 1970." }
       - { name: uid, type: u32, doc: A Unix account on every machine. }
       - { name: authority, type: id, doc: The authority on which that certificate depends. }
+      - { name: account, type: string, max-len: 255, doc: "The name by which uid was given. A machine whose /etc/passwd has only other names for uid ignores the credential." }
   - name: identity-client-node
     doc: Value of the kind "client-node", whose name is the identity of a node that stores no keys.
     attributes:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <grid/users/users.h>
 
+#include <pwd.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include <common/daemon/agent.h>
@@ -72,12 +74,34 @@ static void desired_changed(void *ctx)
 	notify(u);
 }
 
+/*
+ * Machines number their local accounts differently. Those of a directory service are the same
+ * everywhere, and a lookup there could block, so only the file is read.
+ */
+static bool is_other_account(uid_t uid, struct bytes name)
+{
+	FILE *table = fopen("/etc/passwd", "re");
+	bool listed = false, same = false;
+	const struct passwd *pw;
+
+	if (!table)
+		return true;
+	while (!same && (pw = fgetpwent(table))) {
+		listed |= pw->pw_uid == uid;
+		same = pw->pw_uid == uid && bytes_eq(bytes_str(pw->pw_name), name);
+	}
+	fclose(table);
+	return listed && !same;
+}
+
 static struct account_mapping account_find(void *u, uid_t uid)
 {
-	struct account_mapping mapping;
+	struct account_mapping mapping = {};
 	struct credential c;
 
 	credential_by_uid(users_view(u), uid, &c);
+	if (c.value.has_account && is_other_account(uid, c.value.account))
+		return mapping;
 	memcpy(mapping.user, c.user, sizeof(mapping.user));
 	mapping.revoked = c.revoked;
 	return mapping;

@@ -117,6 +117,13 @@ if [ "$(id -u)" = 0 ]; then
 	run_ok "until it is mapped" account 40002 key get secret
 	on 3 user unmap idle 40002
 	run_fail_with "$shut_out" "and after that has ended" account 40002 key get secret
+	# On machine 1, the UID of "daemon" belongs to another account.
+	echo "shopapp:x:$(id -u daemon):1::/:/bin/false" >passwd
+	HOME=$g/1 XOS_RUN_DIR=$g/1/run unshare --mount sh -c 'mount --bind passwd /etc/passwd && xosctl user map idle shopapp'
+	run_fail_with "$shut_out" "a mapping by name admits no other account with that UID" account "$(id -u daemon)" key get secret
+	on 1 user unmap idle daemon && on 1 user map idle daemon
+	run_ok "but the account of that name" account "$(id -u daemon)" key get secret
+	on 1 user unmap idle daemon
 	spawn account 40001 topic subscribe news/x >account.out 2>&1
 	clients+=($!)
 fi

@@ -134,12 +134,9 @@ static struct step *store_encoded(struct plan *p, const char *kind, const char *
 	return plan_store(p, kind, name, &value);
 }
 
-/* Without a @uid, it only makes the user exist. */
-static void add_credential(struct plan *p, const char *user, uint32_t uid)
+static void add_credential(struct plan *p, const char *user, struct user_account account)
 {
-	const struct wire_identity_credential c = { .user = bytes_str(user),
-						    .uid = uid,
-						    .has_uid = uid };
+	const struct wire_identity_credential c = user_account_credential(user, account);
 	const struct xos_id id = authority_new_id();
 	char name[ID_TEXT_MAX];
 
@@ -158,21 +155,21 @@ static int plan_accounts(struct plan *p, const struct user_args *u,
 		bool own = c->value.has_uid && !strcmp(c->user, u->name);
 		uint32_t at = 0;
 
-		while (at < u->uids_n && u->uids[at] != c->value.uid)
+		while (at < u->accounts_n && u->accounts[at].uid != c->value.uid)
 			at++;
-		if (at < u->uids_n && !own)
+		if (at < u->accounts_n && !own)
 			return user_account_taken(c);
-		if (at < u->uids_n)
+		if (at < u->accounts_n)
 			mapped[at] = true;
 		else if (own)
 			plan_add(p, STEP_ACCESS, DESIRED_CREDENTIAL, c->entry->name,
 				 &c->entry->value, NULL)
 				->ctx = c;
 	}
-	for (uint32_t i = 0; i < u->uids_n && status == EXIT_OK; i++) {
-		status = plan_name(p, "account", scratch_printf("%u", u->uids[i]));
+	for (uint32_t i = 0; i < u->accounts_n && status == EXIT_OK; i++) {
+		status = plan_name(p, "account", scratch_printf("%u", u->accounts[i].uid));
 		if (!mapped[i])
-			add_credential(p, u->name, u->uids[i]);
+			add_credential(p, u->name, u->accounts[i]);
 	}
 	return status;
 }
@@ -241,7 +238,7 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 		s->asks = u.inherit && !grants(&u) && !acl_rules_restrict(rules, bytes_str(u.name));
 		if (s->asks)
 			s->effect = scratch_printf(WIDENS "; %s", s->effect);
-		add_credential(p, u.name, 0);
+		add_credential(p, u.name, (struct user_account){});
 	}
 	return plan_name(p, DESIRED_USER, u.name) ?:
 		       plan_rules(p, &u, rules)	  ?:

@@ -64,14 +64,24 @@ int user_account_taken(const struct credential *c)
 		    c->value.uid, c->user, c->user, c->value.uid);
 }
 
+struct wire_identity_credential user_account_credential(const char *user,
+							struct user_account account)
+{
+	return (struct wire_identity_credential){ .user = bytes_str(user),
+						  .uid = account.uid,
+						  .has_uid = account.uid,
+						  .account = account.name,
+						  .has_account = account.name.len };
+}
+
 static int put_accounts(struct job *j)
 {
-	struct wire_identity_credential value = { .user = bytes_str(j->args.name),
-						  .has_uid = true };
 	struct credential c;
 
-	for (uint32_t i = 0; i < j->args.uids_n; i++) {
-		value.uid = j->args.uids[i];
+	for (uint32_t i = 0; i < j->args.accounts_n; i++) {
+		const struct wire_identity_credential value =
+			user_account_credential(j->args.name, j->args.accounts[i]);
+
 		if (!credential_by_uid(j->view, value.uid, &c) || c.revoked)
 			put_credential(j, authority_new_id(), &value);
 		else if (strcmp(c.user, j->args.name) != 0)
@@ -162,8 +172,8 @@ static bool is_named_account(const struct job *j, const struct credential *c)
 {
 	bool named = false;
 
-	for (uint32_t i = 0; i < j->args.uids_n; i++)
-		named |= c->value.has_uid && c->value.uid == j->args.uids[i];
+	for (uint32_t i = 0; i < j->args.accounts_n; i++)
+		named |= c->value.has_uid && c->value.uid == j->args.accounts[i].uid;
 	return named;
 }
 
@@ -267,11 +277,11 @@ static int unmap_user(struct job *j)
 	uint64_t version = 0;
 	int status;
 
-	for (uint32_t i = 0; i < j->args.uids_n; i++) {
-		if (!user_stage_unmap(&j->update, j->view, j->args.name, j->args.uids[i]) ||
+	for (uint32_t i = 0; i < j->args.accounts_n; i++) {
+		if (!user_stage_unmap(&j->update, j->view, j->args.name, j->args.accounts[i].uid) ||
 		    !j->entry)
 			return fail(EXIT_REFUSED, "account %u is not mapped to user %s",
-				    j->args.uids[i], j->args.name);
+				    j->args.accounts[i].uid, j->args.name);
 	}
 	status = desired_was_fresh() ? EXIT_OK : revoke_credentials(j, is_named_account);
 	return status ?: commit(j, &version) ?: desired_await(version);

@@ -23,6 +23,12 @@
 /* The groups of words that a command accepts. */
 enum user_words { WORDS_PERMISSIONS = 1, WORDS_ACCOUNTS = 2, WORDS_FILES = 4, WORDS_KEEP = 8 };
 
+/* A Unix account. @name is empty if it was given as a number. */
+struct user_account {
+	uint32_t uid;
+	struct bytes name;
+};
+
 /* A command line. @permissions: it has at least one word of that group. */
 struct user_args {
 	const char *name;
@@ -32,8 +38,8 @@ struct user_args {
 	uint32_t rules_n;
 	struct bytes calls[WIRE_IDENTITY_CALLS_MAX];
 	uint32_t calls_n;
-	uint32_t uids[USER_ACCOUNTS_MAX];
-	uint32_t uids_n;
+	struct user_account accounts[USER_ACCOUNTS_MAX];
+	uint32_t accounts_n;
 	const char *out;
 	unsigned long days;
 	bool keep;
@@ -48,6 +54,9 @@ int user_check_name(const char *name);
  * and so does "user del" without a majority. An expired certificate is not revoked.
  */
 bool user_revoked(struct user_view view, const char *name);
+/* The credential that maps @account to @user. With the UID 0, it admits no client. */
+struct wire_identity_credential user_account_credential(const char *user,
+							struct user_account account);
 /* Refuse to map the account of @c to another user. */
 int user_account_taken(const struct credential *c);
 /* Parse the name and the groups in @words. */

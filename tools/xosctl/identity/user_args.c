@@ -102,13 +102,14 @@ static int add_account(struct args *args, struct user_args *u)
 		return EXIT_SYNTAX;
 	if (!uid)
 		return fail(EXIT_SYNTAX, "account: root always has all permissions");
-	for (uint32_t i = 0; i < u->uids_n; i++) {
-		if (u->uids[i] == uid)
+	for (uint32_t i = 0; i < u->accounts_n; i++) {
+		if (u->accounts[i].uid == uid)
 			return EXIT_OK;
 	}
-	if (u->uids_n == USER_ACCOUNTS_MAX)
+	if (u->accounts_n == USER_ACCOUNTS_MAX)
 		return fail(EXIT_SYNTAX, "more than %d accounts in one command", USER_ACCOUNTS_MAX);
-	u->uids[u->uids_n++] = (uint32_t)uid;
+	u->accounts[u->accounts_n++] =
+		(struct user_account){ (uint32_t)uid, bytes_str(account ? word : "") };
 	return EXIT_OK;
 }
 
@@ -134,7 +135,7 @@ const struct word user_words[] = {
 	USER_RULE_WORDS(WORD_ROW)
 	USER_CALL_WORDS(WORD_ROW)
 	FILE_WORDS(WORD_ROW)
-	WORD_ROW(MANY, "account", "ACCOUNT", account_type, uids,
+	WORD_ROW(MANY, "account", "ACCOUNT", account_type, accounts,
 		 "Unix accounts that act as this user")
 	{ 0 },
 };
@@ -213,7 +214,7 @@ int user_args_parse(struct args *args, unsigned int words, struct user_args *u)
 	status = user_check_name(u->name);
 	while (args->argc && status == EXIT_OK)
 		status = take_word(args, words, u);
-	if (status == EXIT_OK && words == WORDS_ACCOUNTS && !u->uids_n)
+	if (status == EXIT_OK && words == WORDS_ACCOUNTS && !u->accounts_n)
 		return fail(EXIT_SYNTAX, "a Unix account is missing");
 	if (status == EXIT_OK && words == WORDS_PERMISSIONS && !u->permissions)
 		return fail(EXIT_SYNTAX, "the permissions are missing; 'none' removes all");
