@@ -153,6 +153,16 @@ run_ok "the user stays deleted" locked_out 1 app
 run_ok "replaced credentials stay revoked" locked_out 1 idle
 is "$(by_password 1 idle2 get secret)" 1 "and their successors work"
 
+on 1 user add alice read wiki: out alice >/dev/null && on 1 vo issue client alice out laptop >/dev/null
+by_laptop() { redis 2 --cert laptop/certificate.pem --key laptop/key.pem get "$1"; }
+on 1 key put wiki:home text
+reads_wiki() { [ "$(by_laptop wiki:home)" = text ]; }
+run_ok "a certificate from the authority has its user's permissions" wait_until 30 reads_wiki
+on 1 user del alice >/dev/null && on 1 user add alice read wiki: out alice2 >/dev/null
+reads_anew() { [ "$(by_password 2 alice2 get wiki:home)" = text ]; }
+wait_until 30 reads_anew
+run_fail "but not those of the name's next user" reads_wiki
+
 agent_stop 3
 agent_stop 1
 matches "$(on 2 user del idle 2>&1)" 'revocation is in force' "a revocation needs no quorum"

@@ -53,10 +53,10 @@ int vo_default_dir(char *dir)
 
 	if (!home || strlen(home) > SECURE_PATH_MAX - 64)
 		return fail(EXIT_SYNTAX, "HOME is not set; add 'dir DIRECTORY'");
-	secure_path(base, home, ".xos");
+	secure_path(base, home, VO_HOME_PARENT);
 	if (mkdir(base, 0700) && errno != EEXIST)
 		return fail(EXIT_REFUSED, "%s: %s", base, strerror(errno));
-	secure_path(dir, base, "vo");
+	secure_path(dir, home, VO_HOME_DIR);
 	return EXIT_OK;
 }
 

@@ -9,6 +9,10 @@
 /* If the authority's directory has this file, it is read instead of asking for the passphrase. */
 #define VO_PASSPHRASE_FILE "passphrase"
 
+/* The authority's default directory, in the home directory. */
+#define VO_HOME_PARENT ".xos"
+#define VO_HOME_DIR    VO_HOME_PARENT "/vo"
+
 /* Write ~/.xos/vo into SECURE_PATH_MAX bytes, and create its parent. */
 int vo_default_dir(char *dir);
 

@@ -6,11 +6,16 @@
  */
 #include "deletion.h"
 
+#include <stdlib.h>
+#include <unistd.h>
+
 #include <common/base/assert.h>
+#include <common/base/hex.h>
 
 #include "backup/grid_key.h"
 #include "cmd/acl.h"
 #include "cmd/cmd.h"
+#include "cmd/vo.h"
 #include "local.h"
 #include "retry.h"
 
@@ -42,6 +47,33 @@ bool user_stage_unmap(struct update *u, struct user_view view, const char *name,
 	return u->n > before;
 }
 
+/*
+ * The grid has no list of the certificates from "vo issue", and they would get the permissions of the
+ * name's next user. The authority on this machine, if any, has one.
+ */
+static int stage_issued(struct update *u, struct user_view view, const char *name)
+{
+	const char *dir = scratch_printf("%s/" VO_HOME_DIR, getenv("HOME") ?: "");
+	char reason[SECURE_REASON_MAX];
+	struct authority a;
+
+	if (access(scratch_printf("%s/authority.pem", dir), F_OK))
+		return EXIT_OK;
+	if (authority_open(dir, nullptr, time(nullptr), &a, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	for (const struct authority_record *r = a.issued; r < a.issued + a.issued_n; r++) {
+		if (r->who.role == SECURE_ROLE_CLIENT && !strcmp(r->who.name, name) &&
+		    !user_view_revoked(view, &r->who.id))
+			*SCRATCH_PUSH(u) = (struct desired_change){
+				.kind = DESIRED_REVOKED,
+				.name = hex_format(r->who.id.b, XOS_ID_LEN,
+						   scratch_alloc(ID_TEXT_MAX))
+			};
+	}
+	authority_close(&a);
+	return EXIT_OK;
+}
+
 int user_stage_deletion(struct update *u, struct user_view view, const char *name)
 {
 	struct buf value = scratch_buf(32);
@@ -58,7 +90,7 @@ int user_stage_deletion(struct update *u, struct user_view view, const char *nam
 						.name = name,
 						.value = buf_bytes(&value),
 						.touch = true });
-	return dir_stage_removal(u, name);
+	return stage_issued(u, view, name) ?: dir_stage_removal(u, name);
 }
 
 /* May a name without rules do anything once @u has committed? */
