@@ -111,6 +111,15 @@ is "$(x export)" "$(cat first.yaml)" "which completes the rollback"
 run_fail_with 'has the versions' "an unknown version is refused" x export version 999999
 run_fail_with "did you mean 'history'" "an abbreviation gets the full word" x hist
 
+x acl add dash read payroll: && x acl add viewer call orders
+grants() { x acl show | grep -cE '^ *(dash|viewer) .*(payroll|orders)'; }
+sed '/^acl:/,/^[a-z]/{/^acl:/d;/^ /d}' first.yaml >no-acl.yaml
+apply no-acl.yaml prune >/dev/null
+is "$(grants)" 2 "a file without the section acl leaves the grants of commands"
+apply first.yaml prune >/dev/null
+is "$(grants) $(differs first.yaml prune)" "0 status 0" "a file with it withdraws those that it lacks"
+x acl del dash none 2>/dev/null && x acl del viewer none 2>/dev/null
+
 quotas() { x acl show q1 | grep -o 'items=.*' | sort | xargs; }
 x acl add q1 items=2 q:
 x user add q1 write q: items=9 r: out q1 >/dev/null

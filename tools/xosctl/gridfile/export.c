@@ -131,7 +131,8 @@ static int export_file(struct args *args)
 		struct doc t = { .type = DOC_MAP, .key = (*s)->name };
 
 		(*s)->export(state, &t);
-		if (t.n)
+		/* "prune" withdraws grants only if the file has their section. */
+		if (t.n || *s == &section_acl)
 			*SCRATCH_PUSH(&root) = t;
 	}
 	if (earlier)

@@ -204,7 +204,7 @@ static int plan_rules(struct plan *p, const struct user_args *u, const struct ac
 	s->asks = u->inherit && !grants(u) && acl_rules_restrict(rules, bytes_str(u->name));
 	if (s->asks)
 		s->effect = WIDENS;
-	return plan_name(p, "name", u->name);
+	return EXIT_OK;
 }
 
 static bool file_has(const struct plan *p, const struct section *section, struct bytes name)
@@ -240,9 +240,8 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 			s->effect = scratch_printf(WIDENS "; %s", s->effect);
 		add_credential(p, u.name, (struct user_account){});
 	}
-	return plan_name(p, DESIRED_USER, u.name) ?:
-		       plan_rules(p, &u, rules)	  ?:
-						    plan_accounts(p, &u, valid);
+	status = plan_name(p, DESIRED_USER, u.name) ?: plan_name(p, "name", u.name);
+	return status ?: plan_rules(p, &u, rules) ?: plan_accounts(p, &u, valid);
 }
 
 static bool keeps_rules(const struct plan *p, const char *name)
@@ -289,6 +288,27 @@ static int stage_rules(const struct plan *p, struct update *u)
 	return status ?: acl_lines_stage(u, lines.v, lines.n);
 }
 
+/* A new credential conflicts with the deletion of its user, as it does in "user map". */
+static void touch_owner(const struct plan *p, struct update *u, struct bytes credential)
+{
+	struct wire_identity_credential c;
+	const struct desired_entry *e;
+
+	if (wire_set_decode(&wire_identity_credential_set, credential, &c))
+		return;
+	e = desired_find(p->state, DESIRED_USER, scratch_text(c.user));
+	for (uint32_t i = 0; e && i < u->n; i++) {
+		if (!strcmp(u->v[i].kind, e->kind) && !strcmp(u->v[i].name, e->name))
+			return;
+	}
+	if (e)
+		update_replace(u, p->state,
+			       (struct desired_change){ .kind = e->kind,
+							.name = e->name,
+							.value = e->value,
+							.touch = true });
+}
+
 int users_stage(const struct plan *p, struct update *u, struct name_list *deleted)
 {
 	const struct user_view view = { p->state, NULL };
@@ -299,7 +319,9 @@ int users_stage(const struct plan *p, struct update *u, struct name_list *delete
 		const bool user = s->changes && !strcmp(s->kind, DESIRED_USER);
 		const struct credential *mapping = s->ctx;
 
-		if (s->type == STEP_ACCESS && !strcmp(s->kind, DESIRED_CREDENTIAL))
+		if (s->type == STEP_STORED && s->after && !strcmp(s->kind, DESIRED_CREDENTIAL))
+			touch_owner(p, u, *s->after);
+		else if (s->type == STEP_ACCESS && !strcmp(s->kind, DESIRED_CREDENTIAL))
 			user_stage_unmap(u, view, mapping->user, mapping->value.uid);
 		else if (user && s->after && user_revoked(view, s->name))
 			status = dir_stage_removal(u, s->name);
@@ -351,24 +373,53 @@ static int plan_calls(struct plan *p, const struct user_args *u, const struct ac
 	return u->calls_n ? acl_calls_check(p->state, u->name) : EXIT_OK;
 }
 
-/* These rules are never pruned, because a name without rules has the default permissions. */
+/* The rule "none" takes their place, because a name without rules may have the default permissions. */
+static int prune_grants(struct plan *p, const char *name, const struct acl_rules *rules)
+{
+	const struct desired_entry *user = desired_find(p->state, DESIRED_USER, name);
+	const struct user_args u = { .name = name };
+
+	if ((user && !user_deleted(user)) || !plan_prunes(p, "name", name))
+		return EXIT_OK;
+	return plan_rules(p, &u, rules) ?: plan_calls(p, &u, rules);
+}
+
+static int prune_acl(struct plan *p, const struct acl_rules *rules)
+{
+	int status = EXIT_OK;
+
+	for (const struct acl_rule *r = rules->v; r < rules->v + rules->n; r++) {
+		if (r->right != ACL_ITEMS && !acl_is_none(r))
+			status = status ?: prune_grants(p, scratch_text(r->who), rules);
+	}
+	desired_for_each(e, p->state, DESIRED_CALL) {
+		if (acl_calls_exist(p->state, e->name))
+			status = status ?: prune_grants(p, e->name, rules);
+	}
+	return status;
+}
+
+/* A file without the section leaves these grants to commands and to the upgrade. */
 static int plan_acl(struct plan *p, const struct doc *t)
 {
 	const struct acl_rules *rules = NULL;
 	bool upgraded = false;
-	int status = t->n ? acl_rules_get(&rules) ?: grid_read_upgraded(&upgraded) : EXIT_OK;
+	int status = t->key ? acl_rules_get(&rules) ?: grid_read_upgraded(&upgraded) : EXIT_OK;
 
 	doc_for_each(child, t) {
 		struct user_args u = { .name = child->key };
 
-		status = status ?: doc_options(child, acl_words, &u) ?: plan_rules(p, &u, rules);
+		status = status					   ?:
+				 doc_options(child, acl_words, &u) ?:
+								     plan_name(p, "name", u.name);
+		status = status ?: plan_rules(p, &u, rules);
 		if (!u.calls_n && grants(&u) && !u.inherit &&
 		    acl_calls_need_none(p->state, u.name, false))
 			u.calls[u.calls_n++] = bytes_str(CALL_NONE);
 		acl_calls_resolve(u.calls, u.calls_n, upgraded);
 		status = status ?: plan_calls(p, &u, rules);
 	}
-	return status;
+	return status == EXIT_OK && t->key && p->prune ? prune_acl(p, rules) : status;
 }
 
 /* The entry has no effect once a user of that name was made. */
