@@ -379,6 +379,9 @@ static int handle_reoffer(struct apps *a, struct app *app, const struct wire_svc
 	struct dserver_conn conn = { .server = app->server, .client = m->client };
 	struct app_sock *s = g && fd >= 0 ? app_sock_get(a, &m->tx) : NULL;
 
+	/* The program has reconnected during a move, and must still learn its outcome. */
+	if (s && !s->app)
+		s->app = app;
 	if (!s || s->fd >= 0)
 		return fd;
 	conn.vip = g->vip;
