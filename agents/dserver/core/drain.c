@@ -122,7 +122,7 @@ static void drain_fire(void *ctx)
 		return;
 	if (r->next == r->n && (!r->failed || !r->under_way))
 		drain_list(v);
-	while (r->under_way < DSERVER_DRAIN_MAX && r->next < r->n)
+	while (r->under_way < r->window && r->next < r->n)
 		drain_one(v, &r->list[r->next++]);
 	if (!r->under_way)
 		env_timer_set(v->d->c.env, &r->timer, DSERVER_RETRY_NS);
@@ -138,10 +138,14 @@ void drain_ended(struct move *m, int err)
 	m->drain = false;
 	xassert(v && r->under_way);
 	r->under_way--;
+	/* On a slow machine, concurrent moves can make each other time out for ever. */
+	if (err == -ETIMEDOUT)
+		r->window -= r->window / 2;
 	if (err) {
 		r->failed++;
 		r->info.failed += !only_waits(err);
 	} else {
+		r->window += r->window < DSERVER_DRAIN_MAX;
 		r->info.moved++;
 		r->info.rate = (uint32_t)(r->info.moved * 1000 / (ms ? ms : 1)) ?: 1;
 		r->info.left -= r->info.left > 0;
@@ -195,6 +199,7 @@ void drain_group_changed(struct vip *v)
 	r->info = (struct dserver_drain){ .on = true };
 	r->begun_ns = env_now(v->d->c.env);
 	r->overdue = false;
+	r->window = DSERVER_DRAIN_MAX;
 	r->next = r->n = r->failed = 0;
 	r->timer = (struct env_timer){ .fire = drain_fire, .ctx = v };
 	env_timer_set(v->d->c.env, &r->timer, 0);

@@ -550,7 +550,7 @@ int dserver_move(struct dserver *d, const struct dserver_conn *conn, struct byte
  * @vip: address and port of the vip
  *
  * A member that the group calls draining moves its connections to the active
- * ones with a weight, by their weights, DSERVER_DRAIN_MAX at a time.
+ * ones with a weight, by their weights, up to DSERVER_DRAIN_MAX at a time.
  *
  * Return: the state, or NULL for an unknown vip.
  */

@@ -141,6 +141,7 @@ struct move {
  * @on: it drains
  * @begun_ns: since then
  * @under_way: moves under way
+ * @window: how many there may be; a timeout halves it, and a success adds one
  * @next: first of @list that was not tried
  * @n: connections in @list
  * @failed: of @list
@@ -154,6 +155,7 @@ struct drain {
 	bool on;
 	uint64_t begun_ns;
 	uint32_t under_way;
+	uint32_t window;
 	uint32_t next;
 	uint32_t n;
 	uint32_t failed;

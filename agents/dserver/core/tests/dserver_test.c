@@ -241,6 +241,31 @@ static void a_drain_goes_on_without_a_dead_acceptor(void **state)
 	assert_int_equal(answer_prepares(&from, 3), DSERVER_DRAIN_MAX);
 }
 
+/* Moves compete for the machine, so a drain that is too wide may let all of them time out. */
+static void a_drain_narrows_after_timeouts(void **state)
+{
+	struct wire_ds_prepare p;
+	uint32_t from, before, begun;
+	const struct message *m;
+
+	start(1, 1, NULL);
+	rig.conns = CONNS;
+	say_group(10, 1, 3, 0);
+	pass(DSERVER_PREPARE_NS + ENV_MS);
+	pass(DSERVER_RETRY_NS);
+	m = latest(WIRE_DS_PREPARE, &before);
+	assert_int_equal(before, DSERVER_DRAIN_MAX + 1);
+
+	/* Each success widens it again. */
+	assert_int_equal(wire_ds_prepare_decode(bytes_of(m->data, m->len), &p), 0);
+	from = (uint32_t)(m - rig.sent);
+	assert_int_equal(answer_prepares(&from, 2), 1);
+	SAY(2, committed, .tx = p.tx);
+	pass(ENV_MS);
+	latest(WIRE_DS_PREPARE, &begun);
+	assert_int_equal(begun - before, 2);
+}
+
 /* --- contact nodes ----------------------------------------------------------------------- */
 
 static void who_oversleeps_blames_nobody(void **state)
@@ -290,6 +315,7 @@ int main(void)
 		TEST(a_forgotten_rescue_leaves_no_queue),
 		TEST(moves_that_end_early_need_no_room),
 		TEST(a_drain_goes_on_without_a_dead_acceptor),
+		TEST(a_drain_narrows_after_timeouts),
 		TEST(who_oversleeps_blames_nobody),
 		TEST(who_takes_over_lives),
 	};
