@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/lib/remote.sh"
 
-plan 37
+plan 39
 
 grid_built
 
@@ -91,6 +91,9 @@ is "$(ctl 1 key range prefix load- | awk '{ split($1, k, "-"); n += $NF == k[2] 
 	"each with its value"
 is "$(for _ in $(seq 20); do ctl 1 key range prefix load- | wc -l & done | sort -u)" 1000 \
 	"and who lists them gets all, also when many do"
+seq 1001 1100 | sed 's/.*/load-& of &/' | load 3 >/dev/null
+run_fail_with 'committed, but step 1 has read only a part' "a range that is cut short fails" ctl 1 txn run <<<'range load- load.'
+run_ok "but not at its limit" ctl 1 txn run <<<'range load- load. 10'
 grid kill 1 >/dev/null
 matches "$(txn 0 'add hot 1\nrange a c\n' | tail -n 3 | tr '\n\t' '; ')" \
 	'^  ben 100;  bob -55;committed' "with a node killed it goes on"

@@ -23,12 +23,14 @@
 /**
  * struct script - a transaction being read
  * @n: steps
+ * @cut: the first range that has returned less than was requested, from 1; or 0
  * @steps: steps; borrow the text
  * @used: bytes of @text
  * @text: the words of the steps
  */
 struct script {
 	uint32_t n;
+	uint32_t cut;
 	struct wire_ctl_txn_step steps[WIRE_CTL_LARGE_STEPS];
 	size_t used;
 	char text[SCRIPT_MAX + 1];
@@ -168,7 +170,7 @@ static int script_read(struct script *script, const char *path)
 
 	if (status != EXIT_OK)
 		return status;
-	script->n = 0;
+	script->n = script->cut = 0;
 	script->used = 0;
 	while (status == EXIT_OK && (n = lines_next(&lines, word))) {
 		snprintf(where, sizeof(where), "%.200s%s%u", path ? path : "line", path ? ":" : " ",
@@ -209,13 +211,15 @@ static void show_list(struct bytes list)
 	print_close_array();
 }
 
-static int show_result(struct bytes msg)
+static int show_result(struct script *script, struct bytes msg)
 {
 	struct wire_ctl_txn_result m;
 	bool list;
 
-	if (wire_ctl_txn_result_decode(msg, &m))
+	if (wire_ctl_txn_result_decode(msg, &m) || m.step >= script->n)
 		return -EPROTO;
+	if (m.has_resume && !script->cut && m.count < (script->steps[m.step].limit ?: UINT32_MAX))
+		script->cut = m.step + 1;
 	list = m.kind == WIRE_CTL_TXN_KIND_APPEND || m.kind == WIRE_CTL_TXN_KIND_REMOVE;
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "step", "%s", kind_name(m.kind));
@@ -248,7 +252,7 @@ static int txn_item(void *ctx, uint16_t type, struct bytes msg)
 	struct wire_ctl_txn_end end;
 
 	if (type == WIRE_CTL_TXN_RESULT)
-		return show_result(msg);
+		return show_result(ctx, msg);
 	if (type == WIRE_CTL_TXN_END) {
 		if (wire_ctl_txn_end_decode(msg, &end))
 			return -EPROTO;
@@ -308,10 +312,16 @@ static int run(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	print_open_array(NULL);
-	status = AGENT_REQUEST(AGENT_XOSD, ctl_txn, txn_item, NULL, .id = id, .has_id = id.len != 0,
-			       .timeout_ms = (uint32_t)ms, .has_timeout_ms = ms != 0,
-			       .strict = strict, .steps = { .v = script->steps, .n = script->n });
+	status = AGENT_REQUEST(AGENT_XOSD, ctl_txn, txn_item, script, .id = id,
+			       .has_id = id.len != 0, .timeout_ms = (uint32_t)ms,
+			       .has_timeout_ms = ms != 0, .strict = strict,
+			       .steps = { .v = script->steps, .n = script->n });
 	print_close_array();
+	if (status == EXIT_OK && script->cut)
+		return fail(
+			EXIT_REFUSED,
+			"the transaction was committed, but step %u has read only a part of its range; give a smaller limit, or use 'xosctl key range'",
+			script->cut);
 	return status;
 }
 
