@@ -179,6 +179,22 @@ static struct bytes head_of(const struct web_request *request, const struct web_
 	return buf_bytes(&b);
 }
 
+/* Clients that share their keys must not get each other's replies from a service that logs them in itself. */
+static uint64_t login_print(struct bytes headers)
+{
+	const char *name = (const char *)headers.data;
+	uint64_t print = 0;
+
+	for (size_t at = 0; at < headers.len;) {
+		const char *value = name + at + strlen(name + at) + 1;
+
+		if (!strcasecmp(name + at, "Authorization") || !strcasecmp(name + at, "Cookie"))
+			print ^= order_print(bytes_str(""), bytes_str(value)) << 1;
+		at = (size_t)(value - name) + strlen(value) + 1;
+	}
+	return print;
+}
+
 /* That of a plain POST is the one that libxos computes for the same call. */
 static uint64_t print_of(const struct web_request *request, const struct web_call *w)
 {
@@ -237,6 +253,8 @@ static void ask(struct http_call *c, const struct web_request *request, const st
 		q.session = order_key(bytes_str(who), w->key);
 		q.caller = order_caller(bytes_str(who));
 		q.number = print_of(request, w);
+		if (!*who || !strcmp(who, HTTP_ANYBODY))
+			q.number ^= login_print(request->headers);
 	} else if (c->copy && !w->read_only) {
 		if (c->copy->index && !key_kept(c, r, c->copy->index)) {
 			refuse(c, &unknown);

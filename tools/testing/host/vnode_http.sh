@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 68
+plan 70
 
 NODES=3 NET=33
 adds=${XOS_VNODE_ADDS:-40}
@@ -156,6 +156,8 @@ is "$(keyed 1 first 1; cat "$d/body"; echo; keyed 2 first 1; cat "$d/body")" "$(
 is "$(web 1 /counter/get)" "12 5" "it counts once"
 is "$(keyed 3 first 2) $(jq -r .executed "$d/body")" "422 no" "for another request it is refused"
 is "$(tls 1 /counter/add "${alice[@]}" -H 'Idempotency-Key: first' -d 0)" "12 6" "other clients have keys of their own"
+is "$(keyed 1 order 0 -H 'Authorization: ann') $(keyed 2 order 0 -H 'authorization: ann')" "200 200" "a repetition may have a login"
+is "$(keyed 1 order 0 -H 'Authorization: bob') $(keyed 1 order 0)" "422 422" "but no other login gets its reply"
 is "$(keyed 1 '' 1)" 400 "an empty key is none"
 
 # Clients with keys, while replicas are killed.
