@@ -224,7 +224,8 @@ void request_select(struct requests *all, struct control_client *client, uint32_
 	struct select_request *r;
 	struct query_error why;
 	struct query q;
-	int err = query_parse(args->text, &q, &why);
+	int err = query_parse(args->text, &q, &why) ?:
+			  notes_check_static(&q, args->text, select_attributes(all->select), &why);
 	bool claims = !err && query_changes_claims(&q);
 
 	r = request_start(all, client, seq, sizeof(*r) + claims * sizeof(*r->claim), cancel_select);

@@ -42,6 +42,34 @@ static uint32_t subjects_of(const struct query *q, struct subject out[NOTES_MAX]
 	return n;
 }
 
+static bool is_dynamic(struct bytes name)
+{
+	static const char *const names[] = { "load1",	  "load5",     "load15", "memory-free",
+					     "disk-free", "processes", "uptime" };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(*names); i++) {
+		if (bytes_eq(name, bytes_str(names[i])))
+			return true;
+	}
+	return false;
+}
+
+int notes_check_static(const struct query *q, struct bytes text, const struct attr_set *known,
+		       struct query_error *err)
+{
+	struct subject subjects[NOTES_MAX];
+	uint32_t n = q->dynamic ? 0 : subjects_of(q, subjects);
+	struct attr a;
+
+	for (const struct subject *s = subjects; s < subjects + n; s++) {
+		if (is_dynamic(s->name) && !attr_set_get(known, s->name, &a))
+			return parse_fail_at(&(struct parser){ .text = text, .err = err }, s->pos,
+					     "only a query with 'where' sees the dynamic attribute",
+					     s->name);
+	}
+	return 0;
+}
+
 /* --- flags ---------------------------------------------------------------------------- */
 
 static bool is_sort_key(const struct query *q, uint16_t node)

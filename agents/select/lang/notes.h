@@ -74,6 +74,13 @@ struct notes_context {
 	bool exhaustive;
 };
 
+/*
+ * Refuse a selection that names a built-in dynamic attribute but has no "where", so that no machine
+ * would see it. @known are the static attributes. Return: 0 or -EINVAL.
+ */
+[[nodiscard]] int notes_check_static(const struct query *q, struct bytes text,
+				     const struct attr_set *known, struct query_error *err);
+
 /* Add the flags for one machine or record. */
 void notes_take(struct query_notes *notes, const struct query *q, const struct attr_set *set);
 

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 61
+plan 62
 
 grid_built
 
@@ -33,7 +33,9 @@ done
 wait_until 60 whole
 
 gives "m1 m2" "'where' sees static and dynamic attributes" hosts true where 'queue / speed <= 1 and load1 >= 0'
-gives "m1 m2" "so does the order, in one argument" hosts 'has slots where true order by queue / speed limit 2'
+run_fail_with "only a query with 'where' sees the dynamic attribute 'load1'" "without it, the load is refused" \
+	ctl 0 select count 'cores >= 1 and load1 < 100'
+gives "m1 m2" "the order sees them too, in one argument" hosts 'has slots where true order by queue / speed limit 2'
 gives "m1 m2" "after a limit, the attributes of several records still count together" \
 	hosts 'limit 3' where 'queue / speed <= 1 and load1 >= 0'
 ctl 0 dir provide nodes boast speed=99 >/dev/null
