@@ -160,6 +160,7 @@ apply earlier.yaml prune >/dev/null
 
 is "$(x secret set db <<<first-value)" "secret db added" "a secret is set"
 is "$(printf 'first-value\r\n' | x secret set db)" "secret db unchanged" "without its line end"
+run_fail_with 'base64' "binary data is refused" x secret set db < <(printf '\1\2\r\n\3\n')
 run_fail_with 'is empty' "an empty one is refused" x secret set db </dev/null
 is "$({
 	x secret set db <<<second-value

@@ -38,6 +38,16 @@ static int take_name(struct args *args, const char **out)
 	return EXIT_OK;
 }
 
+/* Decoding would drop a carriage return of such data. */
+static bool is_binary(const char *text)
+{
+	for (; *text; text++) {
+		if ((uint8_t)*text < ' ' && !strchr("\t\n\r", *text))
+			return true;
+	}
+	return false;
+}
+
 /* The end of a single line is not part of the value. Several lines, as of a key, stay as they are. */
 static int read_value(struct bytes *out)
 {
@@ -57,7 +67,7 @@ static int read_value(struct bytes *out)
 	}
 	if (ferror(stdin))
 		return fail(EXIT_REFUSED, "standard input: %m");
-	if (raw.len == raw.cap || textfile_decode(buf_bytes(&raw), text, &line))
+	if (raw.len == raw.cap || textfile_decode(buf_bytes(&raw), text, &line) || is_binary(text))
 		return fail(
 			EXIT_SYNTAX,
 			"a secret is a text of at most %d bytes; encode binary data with base64",
