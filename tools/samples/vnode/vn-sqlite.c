@@ -309,6 +309,8 @@ static int transaction(char verb)
 		return refuse(EINVAL, current.begun ?
 					      "cannot start a transaction within a transaction" :
 					      "no transaction is active: each request is its own");
+	if (verb == 'R' && current.loading && xos_vnode_revision() >= 5)
+		return refuse(EINVAL, "the dump ends with ROLLBACK, so its database was damaged");
 	current.begun = verb == 'B';
 	if (verb == 'B')
 		return own("SAVEPOINT xos_client");

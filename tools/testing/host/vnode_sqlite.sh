@@ -221,6 +221,7 @@ matches "$(web load --data-binary "@$d/utf16")" 'another text encoding' "a file 
 python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).execute("CREATE TABLE u AS SELECT 8")' "$d/utf8"
 matches "$(head -c -1 "$d/utf8" | web load --data-binary @-)" truncated "nor does a file that lacks its last byte"
 matches "$(printf 'DROP TABLE r;\0SELECT 1' | web load --data-binary @-)" 'NUL byte' "a dump with a NUL inside is refused"
+matches "$(web load -d 'BEGIN; CREATE TABLE half(a); ROLLBACK; -- due to errors')" 'ends with ROLLBACK' "the dump of a damaged database is refused"
 matches "$(head -c 4096 /dev/zero | web load --data-binary @-)" 'NUL byte' "and so is a zeroed file"
 matches "$(web execute -d '["DELETE FROM r\u0000 WHERE 0"]')" 'NUL byte' "and an escaped NUL in a statement"
 is "$(printf 'SELECT 1\0\0' | web sql --data-binary @-)" 1 "but NULs may end a statement"
