@@ -197,12 +197,6 @@ static void run_joined(struct where_request *w)
 	request_free(&w->req);
 }
 
-/* Does the first step choose among its matches? Then the second step sees only those. */
-static bool chooses(const struct query *q)
-{
-	return q->limit || q->min || q->orders_n || q->prefers_n || q->spread.len || q->same.len;
-}
-
 struct bytes request_where_text(const struct wire_dctl_select *m, uint8_t out[WHERE_TEXT_MAX])
 {
 	struct buf b = buf_of(out, WHERE_TEXT_MAX);
@@ -223,11 +217,10 @@ static bool join(struct where_request *w, const struct wire_dctl_select *m)
 	for (size_t i = 0; i < text.len - m->where.len; i++)
 		w->where_at += (text.data[i] & 0xc0) != 0x80;
 	w->joined = text;
-	if (!query_parse(text, &q, &why) && (q.claim || q.mode == QUERY_EXPLAIN))
+	if (!query_parse(text, &q, &why))
 		return true;
-	/* An invalid first step is started alone, which reports its error. */
-	return !query_parse(m->query, &q, &why) &&
-	       (q.mode != QUERY_FIND || (!q.claim && !chooses(&q)));
+	/* An invalid first step is started alone, which reports its error. Its clauses may be repeated in the second. */
+	return !query_parse(m->query, &q, &why) && (q.mode != QUERY_FIND || !q.clauses);
 }
 
 static void query_records(struct directory_op *op)

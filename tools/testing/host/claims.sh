@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 62
+plan 63
 
 grid_built
 
@@ -36,10 +36,11 @@ gives "m1 m2" "'where' sees static and dynamic attributes" hosts true where 'que
 run_fail_with "only a query with 'where' sees the dynamic attribute 'load1'" "without it, the load is refused" \
 	ctl 0 select count 'cores >= 1 and load1 < 100'
 gives "m1 m2" "the order sees them too, in one argument" hosts 'has slots where true order by queue / speed limit 2'
-gives "m1 m2" "after a limit, the attributes of several records still count together" \
-	hosts 'limit 3' where 'queue / speed <= 1 and load1 >= 0'
+gives "m2" "a limit before 'where' applies after the condition" hosts 'limit 1' where 'queue == 10'
+gives "m1 m2" "between two limits, the attributes of several records still count together" \
+	hosts 'limit 3' where 'queue / speed <= 1 and load1 >= 0 limit 3'
 ctl 0 dir provide nodes boast speed=99 >/dev/null
-gives "m2" "and no record overrides a static attribute" hosts 'limit 3' where 'speed > 25'
+gives "m2" "and no record overrides a static attribute" hosts 'limit 3' where 'speed > 25 limit 3'
 ctl 0 dir withdraw nodes boast >/dev/null
 wait_until 30 ctl 0 dir namespace add offers backend ring
 for i in 0 1 2; do wait_until 30 ctl $i dir provide offers o price=$((i == 1 ? 50 : 40)); done
