@@ -57,6 +57,7 @@ run_fail_with 'status 1' "a new program must run as long as a changed one" ctl 0
 holds "a stopped one needs no secrets" ctl 0 vnode restart a stopped secret A=absent
 ctl 0 vnode restart b secret A=key -- sh -c '[ $A = 1 ] && exec sleep 9999' >/dev/null
 run_fail_with 'program b does not start.*status 1.*has its previous one again' "a secret that stops its program is undone" ctl 0 secret set key <<<2
+run_fail_with 'has its previous one again' "and so is the next one, at once" ctl 0 secret set key <<<2
 holds "and the program runs again" wait_until 60 program_is 0 b '.state == "running"'
 matches "$(program_field 0 b undone)" 'secret key.*status 1' "its status has the reason"
 is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "with the previous value"
@@ -67,8 +68,8 @@ setter=$!
 secrets_changed() { [ "$(ctl 0 secret list)" != "$secrets" ]; }
 wait_until 60 secrets_changed
 stop $setter KILL
-undone_twice() { [ "$(ctl 0 history | grep -c '^. secret key')" = 5 ]; }
-holds "also if the command is killed" wait_until 60 undone_twice
+undone_again() { [ "$(ctl 0 history | grep -c '^. secret key')" = 7 ]; }
+holds "also if the command is killed" wait_until 60 undone_again
 is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "to the same value"
 for name in idle a b; do ctl 0 vnode delete $name; done
 
