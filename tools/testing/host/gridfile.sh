@@ -118,6 +118,9 @@ apply no-acl.yaml prune >/dev/null
 is "$(grants)" 2 "a file without the section acl leaves the grants of commands"
 apply first.yaml prune >/dev/null
 is "$(grants) $(differs first.yaml prune)" "0 status 0" "a file with it withdraws those that it lacks"
+x acl add report2 read r: && x export >granted.yaml && apply first.yaml prune >/dev/null && apply granted.yaml prune >/dev/null
+is "$(x export)" "$(cat granted.yaml)" "an earlier export gives them back as they were"
+x acl del report2 2>/dev/null && x acl del report2 none 2>/dev/null
 x acl del dash none 2>/dev/null && x acl del viewer none 2>/dev/null
 
 quotas() { x acl show q1 | grep -o 'items=.*' | sort | xargs; }

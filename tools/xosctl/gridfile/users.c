@@ -413,7 +413,7 @@ static int plan_acl(struct plan *p, const struct doc *t)
 				 doc_options(child, acl_words, &u) ?:
 								     plan_name(p, "name", u.name);
 		status = status ?: plan_rules(p, &u, rules);
-		if (!u.calls_n && grants(&u) && !u.inherit &&
+		if (!p->prune && !u.calls_n && grants(&u) && !u.inherit &&
 		    acl_calls_need_none(p->state, u.name, false))
 			u.calls[u.calls_n++] = bytes_str(CALL_NONE);
 		acl_calls_resolve(u.calls, u.calls_n, upgraded);
