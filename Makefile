@@ -105,6 +105,7 @@ PRODUCT_LIBS := $(LIB_DIRS:%=$(O)/agents/%.a) $(LLHTTP_LIB)
 ALL_LIBS   := $(PRODUCT_LIBS) $(O)/agents/common/tests.a
 
 XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/*/*.c tools/xosctl/*/*/*.c)
+WORKER_SRC := $(filter tools/xosctl/worker/%,$(XOSCTL_SRC))
 SAMPLE_SRC := $(wildcard tools/samples/*.c)
 SAMPLES    := $(patsubst tools/samples/%.c,$(O)/bin/%,$(SAMPLE_SRC))
 # Services of virtual nodes; vn-NAME.c may say "Links: -lLIBRARY" in a comment.
@@ -125,7 +126,7 @@ HELPERS    := $(patsubst tools/testing/selftests/xos/%.c,$(O)/selftests/%,$(HELP
 FUZZ_SRC   := $(wildcard tools/testing/fuzz/*.c)
 FUZZERS    := $(patsubst tools/testing/fuzz/%.c,$(BUILD)/fuzz/%,$(FUZZ_SRC))
 BINS       := $(foreach p,$(PROGRAMS),$(if $(wildcard agents/$(p)/main.c),$(O)/bin/$(p))) \
-	      $(if $(XOSCTL_SRC),$(O)/bin/xosctl) $(O)/bin/xos-runner $(O)/bin/xos-uplink $(O)/bin/xos-vnhost $(SAMPLES) $(SERVICES)
+	      $(if $(XOSCTL_SRC),$(O)/bin/xosctl $(O)/bin/xos-worker) $(O)/bin/xos-runner $(O)/bin/xos-uplink $(O)/bin/xos-vnhost $(SAMPLES) $(SERVICES)
 SHARED     := $(if $(LIBXOS_SRC),$(O)/libxos.so.0)
 
 .PHONY: all agents modules modules-clean clean help tests helpers simulator benches \
@@ -239,10 +240,17 @@ $(O)/bin/xos-uplink: $(O)/agents/vnode/runner/uplink/main.o $(RUNNER_LIBS)
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ -lslirp -lseccomp
 
-$(O)/bin/xosctl: $(call obj,$(XOSCTL_SRC)) $(PRODUCT_LIBS)
+# The management code, which the command and the worker share.
+$(O)/tools/xosctl.a: $(call obj,$(filter-out tools/xosctl/main.c $(WORKER_SRC),$(XOSCTL_SRC)))
+	@rm -f $@
+	$(Q)ar rcs $@ $^
+
+$(O)/bin/xosctl: $(O)/tools/xosctl/main.o
+$(O)/bin/xos-worker: $(call obj,$(WORKER_SRC))
+$(O)/bin/xosctl $(O)/bin/xos-worker: $(O)/tools/xosctl.a $(PRODUCT_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
-	$(call link,$(filter %.o,$^) -lhiredis -lyaml -lzstd)
+	$(call link,$(filter %.o,$^)) -lhiredis -lyaml -lzstd
 
 $(O)/bin/xos-sim: $(call obj,$(SIM_SRC)) $(ALL_LIBS)
 	@mkdir -p $(@D)

@@ -20,6 +20,7 @@ install: install-agents install-modules
 
 install-agents: agents
 	$(INSTALL_BIN) $(O)/bin/xosd $(D)$(sbindir)/xosd
+	$(INSTALL_BIN) $(O)/bin/xos-worker $(D)$(sbindir)/xos-worker
 	$(INSTALL_BIN) $(O)/bin/handoffd $(D)$(sbindir)/handoffd
 	$(INSTALL_BIN) $(O)/bin/vnoded $(D)$(sbindir)/vnoded
 	$(INSTALL_BIN) $(O)/bin/frontd $(D)$(sbindir)/frontd
@@ -73,7 +74,7 @@ install-modules:
 	$(DEPMOD)
 
 uninstall:
-	rm -f $(D)$(sbindir)/xosd $(D)$(sbindir)/handoffd $(D)$(sbindir)/xosctl
+	rm -f $(D)$(sbindir)/xosd $(D)$(sbindir)/xos-worker $(D)$(sbindir)/handoffd $(D)$(sbindir)/xosctl
 	rm -f $(D)$(libdir)/libxos.so.0 $(D)$(libdir)/libxos.so $(D)$(pkgconfigdir)/libxos.pc
 	rm -f $(D)$(includedir)/xos_sched.h
 	rm -f $(D)$(includedir)/xos.h $(D)$(includedir)/xos_service.h $(D)$(includedir)/xos_vnode.h

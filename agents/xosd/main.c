@@ -58,6 +58,7 @@
 #include "tuning.h"
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
+#include <frontends/control/worker/operations.h>
 #include <grid/hub/hub.h>
 #include <validate/update.h>
 #include <grid/machines/departure.h>
@@ -72,6 +73,7 @@
  */
 struct xosd {
 	struct xosd_config config;
+	struct worker worker;
 	struct agent agent;
 	struct secure_blob token;
 	struct kernel_lookup kernel;
@@ -102,6 +104,7 @@ struct xosd {
 	struct trim trim;
 	struct node_health *health;
 	struct site_certificates site_certificates;
+	struct operations operations;
 	struct requests requests;
 	struct identity identity;
 	gid_t socket_group;
@@ -604,13 +607,35 @@ static int setup_node(struct xosd *x)
 	return 0;
 }
 
+/* The dispatcher takes no descriptors. */
+static void control_request(void *ctx, struct control_client *client, uint16_t type,
+			    struct bytes msg, int fd)
+{
+	struct xosd *x = ctx;
+
+	if (type == WIRE_OPERATION_UPLOAD && fd >= 0)
+		operations_upload(&x->operations, client, fd);
+	else
+		identity_request(&x->identity, client, type, msg, fd);
+}
+
+static int setup_operations(struct xosd *x)
+{
+	int err = worker_attach(&x->worker, x->agent.env);
+
+	operations_start(&x->operations, env_uv_env(x->agent.env), &x->hub, &x->worker,
+			 &x->agent.id);
+	x->requests.operations = &x->operations;
+	return err ? agent_fail_errno(WORKER_PROGRAM, err) : 0;
+}
+
 static int setup_control(struct xosd *x)
 {
 	struct control_config c = { .path = x->control_path,
 				    .gid = x->socket_group,
 				    .accounts = users_accounts(x->agent.users),
-				    .request = identity_request,
-				    .ctx = &x->identity };
+				    .request = control_request,
+				    .ctx = x };
 	int err;
 
 	snprintf(x->control_path, sizeof(x->control_path), "%s/xosd.sock", x->config.agent.run_dir);
@@ -684,6 +709,8 @@ static void teardown(struct xosd *x)
 	clients_stop(&x->clients);
 	if (x->control)
 		requests_exit(&x->requests);
+	operations_stop(&x->operations);
+	worker_close(&x->worker);
 	control_server_destroy(x->control);
 	tuning_exit(&x->tuning);
 	identity_stop(&x->identity);
@@ -710,6 +737,8 @@ static int run(struct xosd *x)
 	char text[XOS_ADDR_STR_MAX];
 	int status;
 
+	/* The worker runs other programs, so it must not inherit a system call filter. */
+	worker_spawn(&x->worker, x->config.agent.user, x->config.agent.run_dir);
 	if (agent_begin(&x->agent, &x->config.agent, PROGRAM))
 		return 1;
 	setup_seeds(x);
@@ -732,7 +761,7 @@ static int run(struct xosd *x)
 	status = membership_wait(&x->membership);
 	if (status >= 0)
 		return status;
-	if (setup_control(x) || setup_settings(x))
+	if (setup_operations(x) || setup_control(x) || setup_settings(x))
 		return 1;
 	if (setup_health(x))
 		return 1;

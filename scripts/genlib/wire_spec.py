@@ -190,8 +190,8 @@ def load_limits(wire, where, data, attr):
             raise SpecError(f"{where}: {attr.type} needs 'max-len' or 'exact-len'")
         # The control socket sends a long message in fragments; the store keeps one in chunks.
         in_pieces = any(part in where for part in
-                        ("control.yaml", "sctl.yaml", "'pubsub-batch'", "'desired-update'",
-                         "'desired-text'", "'history-item'"))
+                        ("control.yaml", "sctl.yaml", "operation.yaml", "'pubsub-batch'",
+                         "'desired-update'", "'desired-text'", "'history-item'"))
         if attr.max > MSG_LEN_MAX - HEADER_LEN - TLV_LEN and not in_pieces:
             raise SpecError(f"{where}: longer than a message")
     elif lens or checks:

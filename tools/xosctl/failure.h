@@ -12,6 +12,8 @@ struct failure_options {
 };
 
 extern struct failure_options failure_options;
+/* The first message that fail() has printed since this was last emptied. */
+extern char failure_first[1024];
 
 /* While @on, the functions of print.h print no results. */
 void print_mute(bool on);

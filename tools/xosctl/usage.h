@@ -76,4 +76,7 @@ bool usage_repeats_after(const char *usage, const char *word, const char *head);
  */
 void usage_suggest(const char *usage, struct suggestion *s);
 
+/* Of the command that is running, for suggestions. */
+extern const char *running_usage;
+
 #endif

@@ -220,7 +220,7 @@ static uint32_t msg_crc(const uint8_t *msg, size_t len)
 static size_t len_max(uint16_t type)
 {
 	bool fragments = type >> 8 == WIRE_CTL_FRAGMENT >> 8 || type == WIRE_SCTL_GROUP_MESSAGE ||
-			 type == WIRE_DESIRED_UPDATE;
+			 type == WIRE_DESIRED_UPDATE || type >> 8 == WIRE_OPERATION_SUBMIT >> 8;
 
 	return fragments ? WIRE_CTL_MESSAGE_MAX : WIRE_MSG_LEN_MAX;
 }

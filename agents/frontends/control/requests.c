@@ -83,6 +83,11 @@
 	RAW(desired_read, ALLOW_OPERATORS, QUEUE_NONE, handle_desired_read)                        \
 	ROW(desired_follow, ALLOW_OPERATORS, QUEUE_NONE, handle_desired_follow)                    \
 	ROW(desired_select, ALLOW_OPERATORS, QUEUE_SELECT, handle_desired_select)                  \
+	ROW(operation_show, ALLOW_OPERATORS, QUEUE_NONE, handle_operation_show)                    \
+	RAW(operation_submit, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_operation_submit,           \
+	    .audit = "apply a grid file")                                                          \
+	ROW(operation_cancel, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_operation_cancel,           \
+	    .audit = "cancel an operation")                                                        \
 	ROW(ctl_attr_set, ALLOW_BY_HANDLER, QUEUE_NONE, handle_attr_set)                           \
 	ROW(ctl_ring_leave, ALLOW_BY_HANDLER, QUEUE_NONE, handle_ring_leave)                       \
 	ROW(ctl_ring_adopt, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_ring_adopt,                   \

@@ -96,6 +96,7 @@ struct api_counters {
  * @denied: requests refused because the caller lacks permission, besides those that
  *	@dispatcher counts
  * @dispatcher: for requests_table
+ * @operations: those of this node, with its worker
  */
 struct requests {
 	struct env_uv *env;
@@ -137,6 +138,7 @@ struct requests {
 	uint64_t releases_unlogged;
 	uint64_t denied;
 	struct dispatcher dispatcher;
+	struct operations *operations;
 };
 
 /**

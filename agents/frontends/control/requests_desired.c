@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include <grid/hub/hub.h>
+#include <grid/operations/record.h>
 #include <common/env/level.h>
 
 #include "desired_texts.h"
@@ -215,8 +216,9 @@ static void add_change(struct job_request *r, const struct wire_desired_change *
 				       .touch = c->touch,
 				       .conditional = c->has_expected,
 				       .expected = c->expected };
-	/* A lock is renewed every few seconds. */
-	if (c->has_value && c->expected && !strcmp(to->kind, "lock"))
+	/* These change with every step of an operation, and with every claim of a program. */
+	if (c->has_value && c->expected &&
+	    (!strcmp(to->kind, OPERATION_KIND) || !strcmp(to->kind, "lock")))
 		return;
 	/* This only checks that the entry is absent. */
 	if (!c->has_value && c->has_expected && !c->expected)

@@ -6,6 +6,7 @@
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
 #include <common/wire/generated/desired.h>
+#include <common/wire/generated/operation.h>
 #include <common/wire/generated/sctl.h>
 #include <pubsub/pubsub.h>
 #include <kv/api/txn.h>
@@ -301,6 +302,12 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 void handle_dir_spaces_show(struct requests *all, struct control_client *client,
 			    const struct wire_dctl_spaces_show *m);
 void handle_dir_spaces_set(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_operation_submit(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_operation_show(struct requests *all, struct control_client *client,
+			   const struct wire_operation_show *m);
+void handle_operation_cancel(struct requests *all, struct control_client *client,
+			     const struct wire_operation_cancel *m);
+
 void handle_desired_read(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_desired_follow(struct requests *all, struct control_client *client,
 			   const struct wire_desired_follow *m);

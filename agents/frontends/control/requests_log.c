@@ -10,6 +10,8 @@
 #include <grid/hub/hub.h>
 #include <common/net/dns/answer.h>
 
+#include "worker/operations.h"
+
 void handle_log_set(struct requests *all, struct control_client *client,
 		    const struct wire_ctl_log_set *m)
 {
@@ -50,6 +52,10 @@ void requests_counters(const struct requests *all, const struct counter_sink *to
 	COUNTERS_REPORT(to, HEALTH_COUNTERS, &all->health);
 	COUNTERS_REPORT(to, DESIRED_COUNTERS, desired_counters(all->hub->desired));
 	COUNTERS_REPORT(to, HISTORY_COUNTERS, desired_sync_history(all->hub->sync));
+	COUNTERS_REPORT(to, OPERATIONS_COUNTERS, &all->operations->count);
+	counter_report(to, "worker_starts",
+		       "Starts of xos-worker. More than one means that it has died.",
+		       all->operations->worker->starts);
 	COUNTERS_REPORT(to, API_COUNTERS, &all->api);
 	COUNTERS_REPORT(to, LOOKUP_SERVICE_COUNTERS, all->lookup);
 	counter_report(to, "lookup_refused", "Lookups dropped because too many were in flight.",

@@ -5,6 +5,7 @@
 #include <common/wire/generated/deploy.h>
 #include <common/wire/generated/desired.h>
 #include <common/wire/generated/identity.h>
+#include <common/wire/generated/operation.h>
 #include <common/wire/generated/program.h>
 #include <common/wire/generated/vip.h>
 
@@ -27,6 +28,8 @@ const struct desired_kind desired_kinds[] = {
 	{ "issuers",			.class = KIND_WANTED },
 	{ "lock",			.class = KIND_OBSERVED },
 	{ "maintenance",		.class = KIND_OBSERVED },
+	{ "operation",			.class = KIND_OBSERVED,	  .set = SET(operation_record) },
+	{ "operation-lease",		.class = KIND_OBSERVED },
 	{ "program-claim",		.class = KIND_OBSERVED,	  .set = SET(prog_claim) },
 	{ "program-undo",		.class = KIND_OBSERVED },
 	{ "retire",			.class = KIND_MAINTENANCE },

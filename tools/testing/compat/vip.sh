@@ -81,6 +81,8 @@ if release_is_last; then
 			done
 			run_fail_with 'need feature level 4' "so does a grid file" \
 				on m1 apply - <<<"sites: {a.test: {vip: $vip, redirect: b.test}}"
+			run_fail_with 'needs feature level 4; upgrade m3 ' "and any other change by a file" \
+				on m1 apply - <<<'settings: {grid.rebuild-seconds: 77}'
 			run_fail_with 'need feature level 4' "and an option that its frontd lacks" \
 				on m1 vip change $vip port 443 option access-log-keep=2
 			must "m1 runs vnoded" vnodes_on m1

@@ -10,6 +10,8 @@
 x() { on 1 "$@"; }
 access() { printf '%s\n' export 'dir namespace' 'acl show' | x -b -; }
 
+no_operation() { x -j operation | jq -e 'all(.ended)' >/dev/null; }
+
 # Kill the command before its first request, then before its second, and so on, until it has an effect.
 is_atomic() { # description, arguments
 	local before first n
@@ -18,6 +20,7 @@ is_atomic() { # description, arguments
 	for ((n = 1; n < 100; n++)); do
 		HOME=$g/1 XOS_RUN_DIR=$g/1/run ASAN_OPTIONS=detect_leaks=0 strace -o trace -e trace=sendto \
 			-e inject=sendto:signal=KILL:when=$n xosctl -y "${@:2}" >out 2>&1 && break
+		wait_until 60 no_operation
 		first=$(access)
 		[ "$first" = "$before" ] || break
 	done 2>/dev/null
@@ -33,6 +36,7 @@ cd "$XOS_TMP" || bail "no directory"
 x user add old read o call db account 4001 >out
 x user add gone read g >out
 x user add stays read s account 4002 >out
+x vo issue client gone out laptop >/dev/null
 x dir namespace add jobs readers old,gone,stays writers gone
 
 is_atomic "'user add' stores the rules with the user" user add new write n call db
@@ -44,6 +48,8 @@ is "$(x acl show old) $(x dir namespace | grep -c old)" " 0" "nothing of that us
 
 echo '{settings: {topics.messages: 77}, users: {stays: {write: s}, added: {read: a}}}' >grid.yaml
 is_atomic "'apply' adds, changes, unmaps and prunes users together" apply grid.yaml prune
+serial=$(openssl x509 -in laptop/certificate.pem -noout -serial | tr A-F a-f)
+matches "$(x history)" "revocation [0-9a-f]*${serial: -32:24}" "and revokes what the authority has issued to them"
 run_ok "the grid then agrees with the file" x diff grid.yaml prune
 matches "$(x dir namespace)" 'jobs.*readers stays writers @0' "and the pruned user has left the namespace"
 

@@ -18,7 +18,7 @@ home=$XOS_TMP/home
 tree=$home/$(printf 'long%.0s' {1..30})
 mkdir -p "$tree"/build/release/{bin,lib}
 (cd "$top" && cp -r --parents tools/demo scripts/grid "$tree") || bail "cannot copy the scripts"
-cp "$XOS_BIN"/{xosd,vnoded,xosctl,xos-runner,xos-uplink,xos-vnhost} "$tree/build/release/bin"
+cp "$XOS_BIN"/{xosd,xos-worker,vnoded,xosctl,xos-runner,xos-uplink,xos-vnhost} "$tree/build/release/bin"
 cp "$XOS_BIN/../lib/vn-sqlite.so" "$tree/build/release/lib"
 chmod -R a+rX "$tree"
 chmod 700 "$home"

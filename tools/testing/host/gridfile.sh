@@ -186,19 +186,17 @@ many() { # value
 	printf "  user%d: {write: $1, call: $(printf '%0120d' "$1")}\n" {1..600}
 }
 
-# The first command blocks on its output, and its lock is not renewed, as on a hung machine.
-many 555 >hung.yaml
-mkfifo hung
-XOS_RUN_DIR=$g/1/run spawn sh -c 'exec xosctl apply hung.yaml >hung 2>hung.out'
-holder=$!
-exec 6<hung
+# This command stops between its plan and its operation, because its output is not read.
+many 555 >stalled.yaml
+mkfifo stalled
+XOS_RUN_DIR=$g/1/run spawn sh -c 'exec xosctl apply stalled.yaml >stalled 2>stalled.out'
+stalled=$!
+exec 6<stalled
 read -rt 60 _ <&6
-kill -KILL "$(pgrep -P $holder)"
-matches "$(apply - <<<'settings: {grid.rebuild-seconds: 666}' 2>&1)" 'Waiting.*Applied' "a lock that is not renewed expires"
-cat <&6 >/dev/null
-wait $holder
-matches "$? $(cat hung.out)" '^2 .*took over' "its holder then fails"
-is "$(x export | grep -c 555)" 0 "and changes nothing"
+matches "$(apply - <<<'settings: {grid.rebuild-seconds: 666}' 2>&1)" '^~ setting.*Applied' "a suspended command delays no other"
+matches "$(cat <&6)" '666 -> 555.*Applied' "it shows its new plan when it continues"
+holds "and succeeds" wait $stalled
+is "$(x -j operation | jq -r '[.[-3:][].state] | join(" ")')" "done outdated done" "its old plan was not carried out"
 
 many 111 >a.yaml
 many 222 >b.yaml
@@ -207,38 +205,46 @@ holds "a file with 1800 entries is applied" apply b.yaml
 holds "and another one at the same time" wait $!
 is "$({ differs a.yaml; differs b.yaml; } | grep -c 'status 0')" 1 "they do not mix"
 
-# This command stops with the lock, because its output is not read.
-hold_lock() { # value
-	many "$1" >c.yaml
-	mkfifo "output$1"
-	exec 5<>"output$1"
-	XOS_RUN_DIR=$g/1/run spawn xosctl apply c.yaml >"output$1"
-	holder=$!
-	read -rt 60 _ <&5
-	renewer=$(pgrep -P $holder)
+operation_is() { x -j operation | jq_true ".[-1] | $1"; }
+keeper() { pgrep -P "${pid[1.xosd]}"; }
+worker() { pgrep -P "$(keeper)"; }
+# The worker takes no job until it continues, so this operation stays running.
+submit() { # value
+	kill -STOP "$(worker)"
+	echo "settings: {grid.rebuild-seconds: $1}" >held.yaml
+	XOS_RUN_DIR=$g/1/run spawn xosctl apply held.yaml >held.out 2>&1
+	held=$!
+	wait_until 60 operation_is '.state == "running"'
 }
-hold_lock 333
-many 444 | apply - >waiter.out 2>&1 &
+submit 333
+matches "$(x status)" 'operation [0-9]+ .* on m1: apply +running' "status shows an operation"
+stop $held KILL
+apply - <<<'settings: {grid.rebuild-seconds: 444}' >waiter.out 2>&1 &
 waiter=$!
-run_ok "a second command waits for the first" wait_until 60 grep -q "Waiting.*process $holder" waiter.out
-stop $holder KILL
-holds "and continues when that is killed" wait $waiter
-is "$(many 444 | differs -)" "status 0" "with all of its file"
+run_ok "a second command waits for it" wait_until 60 grep -q "Waiting.* on m1 .*operation" waiter.out
+kill -KILL "$(worker)"
+holds "and continues when it has ended" wait $waiter
+matches "$(cat waiter.out)" '333 -> 444' "which takes neither its command nor its first worker"
 is "$(x -j -s status | jq -c '.counters | [.history_archived > 0, .history_dropped]')" '[true,0]' "large changes move records to archives"
 is "$(x export version "$first" | grep -v '^#')" "$(cat first.yaml)" "and an early version is still exported"
 is "$(x -j history | jq "[.[].version] | . == unique and any(. == $first)")" true "and listed"
 
-hold_lock 777
-kill -KILL "$renewer"
-stop $holder KILL
-is "$(apply - <<<'{}' 2>&1)" "No changes." "the lock of a dead command causes no wait on its machine"
-hold_lock 888
-agent_stop 1
-stop $holder KILL
+submit 777
+id=$(x -j operation | jq '.[-1].id')
+matches "$(x operation cancel "$id")" 'running, cancelling' "an operation is cancelled"
+kill -CONT "$(worker)"
+wait $held
+matches "$? $(cat held.out)" "^2 .*operation $id was cancelled" "its command fails"
+run_fail_with 'has ended already' "one that has succeeded cannot be cancelled" x operation cancel $((id - 1))
+run_fail_with 'no operation 9999' "an unknown one is refused" x operation show 9999
+
+submit 888
+stopped=$(worker)
+agent_stop 1 xosd KILL
+kill -CONT "$stopped"
+wait $held
 agent_start 1
-wait_until 120 x key put probe 2
-unlocked() { ! pgrep -f '^xosctl apply c.yaml' --ns $$ --nslist net; }
-wait_until 90 unlocked
-# With another path, the lock looks like that of another machine.
-is "$(xosctl -r "$g/1/run/." apply - <<<'{}' 2>&1)" "No changes." "a release that fails is repeated"
+holds "an operation fails when its xosd restarts" wait_until 120 operation_is '.state == "failed" and (.failure | test("nothing was changed"))'
+is "$(x config get grid.rebuild-seconds) $(apply - <<<'{}' 2>&1)" "444 No changes." "neither has changed or locked anything"
+holds "the old worker has ended" wait_until 60 test ! -e "/proc/$stopped/exe"
 done_testing

@@ -51,13 +51,14 @@ stalled=$!
 wait_until 120 grep -qs SEEK_DATA trace || bail "the upload does not begin: $(cat stalled.out)"
 run_fail_with 'another command is creating' "a volume that is being filled is left alone" ctl 0 apply site/grid.yaml
 kill -STOP $stalled
-crash() { kill -STOP $! && pgrep -P $! | xargs -r kill -KILL; }
+crash() { kill -KILL "$(pgrep -P "$(pgrep -P "$(pgrep -P "$(cat "$g/0/pid")")")")"; } # the job of the worker
 recorded() { [[ $(ctl 0 history | grep '^. program app' | cut -c1 | tr -d '\n') =~ $1 ]]; }
 spawn "$XOS_BIN/xosctl" -r "$g/0/run" apply site/grid.yaml >killed.out 2>&1
 wait_until 120 recorded '\+$'
 crash
 stop $! KILL
-holds "an abandoned one is replaced" wait_until 120 ctl 0 apply site/grid.yaml
+ended() { ctl 1 -j operation | jq_true ".[-1].state == \"$1\""; }
+holds "an abandoned one is replaced, although the command and its job are killed" wait_until 120 ended "done"
 run_ok "the history has the interrupted addition once" recorded '^(\+-)+\+$'
 kill -CONT $stalled
 wait $stalled
@@ -94,9 +95,9 @@ interrupt true
 holds "a bad change is undone although apply was killed" wait_until 120 program_is 0 app '.state == "running" and .command[0] != "sh"'
 is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 history | grep -c later)" "No changes. 0" "steps that never began are not recorded"
 interrupt crash
-sed -i '$d' site/bad.yaml
-run_fail_with 'does not start' "after a crash, a repeat reports the failure" ctl 0 apply site/bad.yaml nowait
-holds "and the earlier file cures it" ctl 0 apply site/grid.yaml
+holds "the next job reports the failure of that step" wait_until 120 ended failed
+matches "$(ctl 2 operation | tail -n 2)" 'failed .program app.*does not start' "on every machine"
+is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 history | grep -c later)" "No changes. 0" "and begins no other"
 matches "$(edited apply s/python3/absent/ 2>&1; echo $?)" $'previous command.*\nCorrect the cause.*2$' "a change that fails is undone, and no other one is claimed"
 matches "$(ctl 1 history last 2)" 'absent.* -> /usr/bin/python3' "also in the history"
 run_fail_with 'are fixed' "an option that cannot change is refused" edited apply 's/replicas: 2/config: x/'

@@ -9,7 +9,7 @@ grid_of m1 m2 m3 m4 m5
 everywhere 'xosctl attr set memory 8GiB && xosctl attr set rack r2'
 # The part of a source tree that scripts/grid needs.
 install -Dt scripts "$top/scripts/grid"
-install -Dt build/release/bin "$XOS_BIN"/{xosd,xosctl,vnoded,xos-vnhost}
+install -Dt build/release/bin "$XOS_BIN"/{xosd,xos-worker,xosctl,vnoded,xos-vnhost}
 
 block_text 'static long sum' >sum.c
 block_run 'cc -shared'

@@ -69,7 +69,7 @@ is "$(needs ../libxos.so.0)" "libc libnettle" "libxos loads only what it uses"
 is "$(needs xosctl | grep -c lua)" 0 "xosctl does not load the interpreter of Redis scripts"
 is "$(needs frontd | grep -c sqlite)" 0 "nor frontd a storage engine"
 is "$(needs xos-runner)" libc "xos-runner loads only libc"
-for program in xosd vnoded handoffd frontd xosctl xos-runner xos-uplink xos-vnhost; do
+for program in xosd vnoded handoffd frontd xosctl xos-worker xos-runner xos-uplink xos-vnhost; do
 	is "$(readelf -dlW "$XOS_BIN/$program" | grep -owE 'GNU_RELRO|BIND_NOW|PIE|RPATH|RUNPATH' | sort -u | xargs)" \
 		"BIND_NOW GNU_RELRO PIE" "$program is relocated at its start, and has no library path"
 done

@@ -31,6 +31,7 @@ extern const struct object object_apply;
 extern const struct object object_diff;
 extern const struct object object_export;
 extern const struct object object_history;
+extern const struct object object_operation;
 extern const struct object object_secret;
 extern const struct object object_log;
 extern const struct object object_monitor;

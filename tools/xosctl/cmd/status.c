@@ -13,6 +13,7 @@
 #include "agent.h"
 #include "config/replicas.h"
 #include "machine_names.h"
+#include "operation.h"
 #include "print_json.h"
 #include "problems.h"
 #include "space.h"
@@ -142,6 +143,7 @@ static int show(struct args *args)
 		replicas_show_pending();
 		show_drain(&m);
 		retirements_show();
+		operations_show_pending();
 	}
 	if (status == EXIT_OK && print_options.statistics) {
 		print_open_object("counters");

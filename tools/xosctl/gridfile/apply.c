@@ -1,35 +1,33 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* apply and diff. */
-#include <signal.h>
-#include <sys/wait.h>
+/* apply and diff. The worker makes the changes (worker/apply.c), if its own plan is the one that was shown here. */
+#include <inttypes.h>
 #include <unistd.h>
+#include <uv.h>
 
-#include <grid/desired/history.h>
-#include <validate/catalog.h>
-
+#include "agent.h"
 #include "cmd/cmd.h"
-#include "config/machines.h"
+#include "cmd/operation.h"
 #include "confirm.h"
 #include "desired.h"
-#include "failure.h"
-#include "identity/deletion.h"
-#include "lock.h"
-#include "record.h"
-#include "retry.h"
+#include "inputs.h"
+#include "plan.h"
 #include "stream.h"
-#include "vnodes.h"
+#include "submit.h"
 
 /* Exit status of "diff". */
 #define EXIT_DIFFERS 5
 
+/* Plans of one command that other commands may outdate. */
+constexpr int PLANS_MAX = 20;
+constexpr uint64_t WAIT_NS = 600 * 1'000'000'000ULL;
+constexpr useconds_t WAIT_POLL_US = 250'000;
+
 struct job {
+	struct doc_source source;
 	struct doc *file;
 	bool prune;
 	bool nowait;
 	struct plan plan;
-	struct apply_lock lock;
-	struct name_list deleted;
-	uint64_t version;
 };
 
 static int begin(struct args *args, bool applies, struct job *j)
@@ -49,21 +47,12 @@ static int begin(struct args *args, bool applies, struct job *j)
 	if (!path)
 		return fail(EXIT_SYNTAX, "a file is expected, or '-' for standard input");
 	j->file = scratch_alloc(sizeof(*j->file));
-	return doc_read(path, j->file);
-}
-
-static bool has_changes(const struct plan *p, bool removals)
-{
-	for (uint32_t i = 0; i < p->n; i++) {
-		if (p->v[i].changes && !(removals && p->v[i].after))
-			return true;
-	}
-	return false;
+	return doc_load(path, &j->source) ?: doc_parse(j->source, j->file);
 }
 
 static void print_plan(const struct plan *p)
 {
-	print_bool(PRINT_JSON, "changed", NULL, has_changes(p, false));
+	print_bool(PRINT_JSON, "changed", NULL, plan_has_changes(p, false));
 	print_open_array("changes");
 	for (uint32_t i = 0; i < p->n; i++) {
 		const struct step *s = &p->v[i];
@@ -90,235 +79,116 @@ static int diff(struct args *args)
 	print_open_object(NULL);
 	print_plan(&j.plan);
 	print_close_object();
-	return has_changes(&j.plan, false) ? EXIT_DIFFERS : EXIT_OK;
+	return plan_has_changes(&j.plan, false) ? EXIT_DIFFERS : EXIT_OK;
 }
 
-/* The plan stays valid if taking the lock was the only update since it was made. */
-static int take_lock(struct job *j)
+/* A plan that is made during another operation would soon be outdated. */
+static int await_others(void)
 {
-	const struct desired_state *seen = j->plan.state;
-	uint64_t version = 0;
+	const uint64_t began = uv_hrtime();
+	struct operation_list all;
+	uint64_t shown = 0;
 	int status;
 
-	if (!has_changes(&j->plan, false) && !lock_is_taken(seen))
-		return EXIT_OK;
-	status = lock_take(&j->lock, &version);
-	if (status != EXIT_OK || (version == seen->version + 1 && !lock_is_taken(seen)))
-		return status;
-	return plan_make(j->file, j->prune, &j->plan);
-}
+	for (; !(status = agent_need_admin() ?: operations_get(&all)); usleep(WAIT_POLL_US)) {
+		const struct wire_operation_item *m = all.v;
 
-static int try_store(void *ctx)
-{
-	struct job *j = ctx;
-	const struct changes c = plan_changes(&j->plan, NULL);
-	struct update u = { .v = c.v, .n = c.n, .final = true };
-	int status = lock_check(&j->lock) ?: users_stage(&j->plan, &u, &j->deleted);
-
-	if (status == EXIT_OK && u.n > DESIRED_UPDATE_MAX)
-		return fail(EXIT_REFUSED, PLAN_TOO_LARGE, u.n, DESIRED_UPDATE_MAX);
-	return status ?: desired_commit(&u, &j->version);
-}
-
-/* The record precedes the step, so that a crash loses no earlier value. A repeat adds no second one. */
-static int note_intent(struct job *j, const struct step *s)
-{
-	struct wire_history_change last = history_latest(j->plan.state, s->kind, s->name);
-
-	if (change_differs(s->kind, s->before, last.has_before ? &last.before : NULL) ||
-	    change_differs(s->kind, s->after, last.has_after ? &last.after : NULL))
-		history_note(s->kind, s->name, s->before, s->after);
-	return desired_write(NULL, 0, &j->version);
-}
-
-/* The history lists this step as done. Correct it by what the grid has now. */
-static void note_outcome(const struct step *s)
-{
-	const struct desired_state *state;
-	struct deployed now;
-
-	failure_options.quiet = true;
-	if (!strcmp(s->kind, REPLICAS_KIND) || desired_read_latest(&state) ||
-	    deployed_read(state, s->name, &now))
-		history_note(s->kind, s->name, s->after, s->before);
-	else
-		history_note(s->kind, s->name, s->after, now.kind ? &now.value : NULL);
-	failure_options.quiet = false;
-}
-
-static int call(int (*fn)(const struct step *s), const struct step *s)
-{
-	int status;
-
-	failure_options.context = scratch_printf("%s %s", history_label(s->kind), s->name);
-	print_mute(true);
-	status = fn(s);
-	print_mute(false);
-	failure_options.context = NULL;
+		while (m < all.v + all.n && !operation_excludes(m->state))
+			m++;
+		if (m == all.v + all.n)
+			break;
+		if (uv_hrtime() - began > WAIT_NS)
+			return fail(
+				EXIT_TIMEOUT,
+				"operation %" PRIu64
+				" has not ended, so nothing was changed; see \"xosctl operation\"",
+				m->id);
+		if (m->id != shown && (status = desired_check_store()))
+			break;
+		if (m->id != shown && !print_options.json)
+			fprintf(stderr,
+				"Waiting: %s on %s is applying a file (operation %" PRIu64 ").\n",
+				scratch_text(m->person), scratch_text(m->machine), m->id);
+		shown = m->id;
+	}
 	return status;
 }
 
-static int run_noted(const struct step *s)
+static int confirm_plan(const struct job *j)
 {
-	int status = call(s->run, s);
-
-	if (status != EXIT_OK)
-		note_outcome(s);
-	record_flush();
-	return status;
-}
-
-/*
- * The child shares the lock. It completes the step and corrects its record even if the command is
- * killed. For the undo of a program's change it only waits, unless the primary cannot do that.
- */
-static int run_detached(const struct step *s)
-{
-	int status;
-	pid_t pid;
-
-	fflush(stdout);
-	signal(SIGCHLD, SIG_DFL);
-	pid = fork();
-	if (!pid) {
-		setsid();
-		signal(SIGPIPE, SIG_IGN);
-		agent_disconnect_all();
-		status = run_noted(s);
-		fflush(stdout);
-		_exit(status);
-	}
-	if (pid > 0 && waitpid(pid, &status, 0) == pid && WIFEXITED(status))
-		return WEXITSTATUS(status);
-	note_outcome(s);
-	return fail(EXIT_REFUSED, "the process that changes %s failed: %s", s->name,
-		    pid < 0 ? strerror(errno) : "it was killed");
-}
-
-static int run_step(struct job *j, const struct step *s)
-{
-	int status = s->prepare ? call(s->prepare, s) : EXIT_OK;
-
-	status = status ?: lock_check(&j->lock);
-	if (status != EXIT_OK)
-		return status;
-	status = note_intent(j, s);
-	if (status != EXIT_OK) {
-		note_outcome(s);
-		return status;
-	}
-	/* The agents complete a change of the replica count, which can take hours. */
-	return strcmp(s->kind, REPLICAS_KIND) ? run_detached(s) : run_noted(s);
-}
-
-/* A repeated change interrupts a running program again, so that one has to name what it lacks. */
-static bool may_need(const struct step *failed, const struct step *s)
-{
-	return !strcmp(failed->kind, PROGRAM_KIND) && !strcmp(s->kind, PROGRAM_KIND) &&
-	       !s->before &&
-	       (!failed->before ||
-		memmem(failed->after->data, failed->after->len, s->name, strlen(s->name)));
-}
-
-static bool is_pending(const struct step *s)
-{
-	return s->changes && s->run && s->type == STEP_NOTED && !s->done;
-}
-
-/* After a failure, only new programs are started. Return: true if one of these did start. */
-static bool run_pass(struct job *j, int *status)
-{
-	const struct step *failed = NULL;
-	bool again = false;
-
-	for (struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
-		if (is_pending(s) && !failed) {
-			*status = run_step(j, s);
-			s->tried = true;
-			s->done = *status == EXIT_OK;
-			failed = s->done ? NULL : s;
-		} else if (is_pending(s) && *status == EXIT_REFUSED && may_need(failed, s)) {
-			if (!print_options.json)
-				fprintf(stderr, "Starting %s first, which %s may need.\n", s->name,
-					failed->name);
-			s->done = run_step(j, s) == EXIT_OK;
-			s->tried = true;
-			again |= s->done;
-		}
-	}
-	return again;
-}
-
-static int run_steps(struct job *j, int status)
-{
-	bool changed = false;
-
-	for (bool again = status == EXIT_OK; again;)
-		again = run_pass(j, &status);
-	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
-		if (!is_pending(s))
-			changed |= s->changes;
-		else if (!s->tried && !print_options.json)
-			fprintf(stderr, "Skipped: %s %s.\n", history_label(s->kind), s->name);
-	}
-	if (status != EXIT_OK && !print_options.json)
-		fprintf(stderr, "%sCorrect the cause, and apply the file again.\n",
-			changed ? "The other changes are in force. " : "");
-	return status;
-}
-
-static int carry_out(struct job *j)
-{
-	const struct changes settings = plan_changes(&j->plan, SETTING_KIND);
 	int status = stream_flush_stdout();
 
-	if (status == EXIT_OK && j->prune && has_changes(&j->plan, true))
+	if (status == EXIT_OK && j->prune && plan_has_changes(&j->plan, true))
 		status = confirm("This removes the entries that are marked with '-'.");
-	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
+	plan_for_each(s, &j->plan) {
 		if (s->changes && s->asks)
 			status = status ?: confirm("The change of %s %s.", s->name, s->effect);
 	}
-	status = status ?: retry(try_store, j);
-	if (status != EXIT_OK)
-		return status;
-	/* These come first, because a repeated command finds their entries unchanged. */
-	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
-		if (s->changes && s->run && s->type == STEP_STORED)
-			status = call(s->run, s) ?: status;
+	return status;
+}
+
+/* *@out is unchanged unless an operation has ended. */
+static int try_plan(struct job *j, struct wire_operation_item *out)
+{
+	struct wire_operation_submit m = { .document = j->source.raw,
+					   .path = bytes_str(j->source.name),
+					   .has_path = true,
+					   .prune = j->prune,
+					   .nowait = j->nowait,
+					   .has_plan = true };
+	int status;
+
+	inputs_reset(INPUTS_RECORDED);
+	status = await_others() ?: plan_make(j->file, j->prune, &j->plan);
+	if (status == EXIT_OK && !print_options.json)
+		print_plan(&j->plan);
+	if (status != EXIT_OK || !plan_has_changes(&j->plan, false))
+		return status ?: plan_await(&j->plan, j->nowait);
+	m.plan = bytes_str(plan_digest(&j->plan));
+	status = confirm_plan(j);
+	plan_for_each(s, &j->plan) {
+		if (status == EXIT_OK && s->changes)
+			status = step_call(s->upload, s);
 	}
-	status = status ?: desired_await(j->version);
-	status = status ?: users_finish_deletion(&j->deleted, j->version);
-	if (status == EXIT_OK && settings.n)
-		status = config_machines_warn(settings.v, settings.n);
-	return run_steps(j, status);
+	return status ?: submit_and_wait(m, out);
+}
+
+static int carry_out(struct job *j, struct wire_operation_item *result)
+{
+	for (int i = 0; i < PLANS_MAX; i++) {
+		int status;
+
+		if (i && !print_options.json)
+			fputs("Another command has changed the grid meanwhile, so the file is compared again.\n",
+			      stderr);
+		*result = (struct wire_operation_item){};
+		status = try_plan(j, result);
+		if (result->state != WIRE_OPERATION_STATE_OUTDATED)
+			return status;
+	}
+	return fail(EXIT_REFUSED,
+		    "other commands keep changing the grid; nothing was done, try again");
 }
 
 static int apply(struct args *args)
 {
+	struct wire_operation_item result = {};
 	struct job j = { .prune = false };
-	int status = begin(args, true, &j);
+	int status = begin(args, true, &j) ?: carry_out(&j, &result);
 
-	if (status != EXIT_OK)
-		return status;
-	status = plan_make(j.file, j.prune, &j.plan) ?: take_lock(&j);
-	if (status == EXIT_OK && !print_options.json)
-		print_plan(&j.plan);
-	if (status == EXIT_OK && has_changes(&j.plan, false))
-		status = carry_out(&j);
-	lock_release(&j.lock);
-	for (const struct step *s = j.plan.v; s < j.plan.v + j.plan.n && status == EXIT_OK; s++) {
-		if (s->await)
-			status = call(s->await, s);
-		if (status == EXIT_OK && s->vip && !j.nowait)
-			status = call(vip_await_serving, s);
+	inputs_reset(INPUTS_LOCAL);
+	/* The entries are stored even if a later step has failed. */
+	plan_for_each(s, &j.plan) {
+		if (s->changes ? result.has_version : status == EXIT_OK)
+			status = step_call(s->local, s) ?: status;
 	}
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
 	if (print_options.json)
 		print_plan(&j.plan);
-	if (j.version)
-		print_uint(PRINT_ANY, "version", "Applied as version %s.\n", j.version);
+	if (result.has_version)
+		print_uint(PRINT_ANY, "version", "Applied as version %s.\n", result.version);
 	else
 		print_text("No changes.\n");
 	print_close_object();

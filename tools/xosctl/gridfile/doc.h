@@ -28,8 +28,15 @@ struct doc {
 #define doc_for_each(child, t) \
 	for (const struct doc *(child) = (t)->v; (t)->n && (child) < (t)->v + (t)->n; (child)++)
 
+/* The bytes of a grid file, and its name for messages. */
+struct doc_source {
+	const char *name;
+	struct bytes raw;
+};
+
 /* read.c. @path may be "-". */
-int doc_read(const char *path, struct doc *out);
+int doc_load(const char *path, struct doc_source *out);
+int doc_parse(struct doc_source source, struct doc *out);
 /* Further errors name the file and the line of @t. */
 void doc_blame(const struct doc *t);
 

@@ -3,7 +3,11 @@
 
 #include <stdarg.h>
 
+#include <common/base/digest.h>
+#include <common/base/hex.h>
 #include <common/base/suggest.h>
+#include <grid/desired/history.h>
+#include <grid/users/entries.h>
 
 #include "backup/scheduled.h"
 #include "desired.h"
@@ -149,4 +153,82 @@ int plan_make(const struct doc *file, bool prune, struct plan *out)
 	if (status == EXIT_OK && changes > DESIRED_UPDATE_MAX)
 		return fail(EXIT_REFUSED, PLAN_TOO_LARGE, changes, DESIRED_UPDATE_MAX);
 	return status ?: changes_preview(out->state, plan_changes(out, NULL), &next);
+}
+
+bool plan_has_changes(const struct plan *p, bool removals)
+{
+	plan_for_each(s, p) {
+		if (s->changes && !(removals && s->after))
+			return true;
+	}
+	return false;
+}
+
+/* Values are compared by their options, because a schedule also has the time of its change. */
+static void digest_value(struct sha256_ctx *ctx, const char *kind, const struct bytes *value)
+{
+	struct fields f = { .n = 0 };
+	struct bytes text = value ? *value : bytes_str("");
+	uint64_t len;
+
+	if (value && change_describe(kind, *value, &f))
+		text = fields_encode(&f);
+	len = value ? text.len : UINT64_MAX;
+	sha256_update(ctx, sizeof(len), (const uint8_t *)&len);
+	if (text.len)
+		sha256_update(ctx, text.len, text.data);
+}
+
+const char *plan_digest(const struct plan *p)
+{
+	uint8_t digest[SHA256_DIGEST_SIZE];
+	struct sha256_ctx ctx;
+
+	sha256_init(&ctx);
+	plan_for_each(s, p) {
+		/* A new credential has a random name. */
+		const char *name = s->before || strcmp(s->kind, DESIRED_CREDENTIAL) ? s->name : "";
+
+		if (!s->changes)
+			continue;
+		sha256_update(&ctx, strlen(s->kind) + 1, (const uint8_t *)s->kind);
+		sha256_update(&ctx, strlen(name) + 1, (const uint8_t *)name);
+		digest_value(&ctx, s->kind, s->before);
+		digest_value(&ctx, s->kind, s->after);
+	}
+	sha256_finish(&ctx, digest, sizeof(digest));
+	return hex_format(digest, sizeof(digest), scratch_alloc(2 * sizeof(digest) + 1));
+}
+
+void step_enter(const struct step *s)
+{
+	failure_options.context = scratch_printf("%s %s", history_label(s->kind), s->name);
+	print_mute(true);
+}
+
+int step_leave(int status)
+{
+	print_mute(false);
+	failure_options.context = NULL;
+	return status;
+}
+
+int step_call(int (*fn)(const struct step *s), const struct step *s)
+{
+	if (!fn)
+		return EXIT_OK;
+	step_enter(s);
+	return step_leave(fn(s));
+}
+
+int plan_await(const struct plan *p, bool nowait)
+{
+	int status = EXIT_OK;
+
+	plan_for_each(s, p) {
+		status = status ?: step_call(s->await, s);
+		if (status == EXIT_OK && s->vip && !nowait)
+			status = step_call(vip_await_serving, s);
+	}
+	return status;
 }

@@ -33,8 +33,11 @@ enum step_type { STEP_STORED, STEP_ACCESS, STEP_NOTED };
  * @done: and has succeeded
  * @effect: what clients notice of the change, or NULL
  * @asks: a typed command asks before it causes @effect
- * @prepare: called before @run and in the main process, so later steps share its result; may be NULL
- * @run: called after the update if it @changes; may be NULL
+ * @upload: in the command, if it @changes: gives the grid what only the command can read; may be NULL
+ * @prepare: in the worker, if it @changes: takes that, before anything is changed; may be NULL
+ * @run: in the worker: makes a change of the type STEP_NOTED
+ * @settle: completes a @run that was interrupted after its change; may be NULL
+ * @local: in the command, afterwards, changed or not; may be NULL
  * @await: waits until the thing runs, changed or not; may be NULL
  * @ctx: for these functions
  * @vip: an address that must serve afterwards, or NULL
@@ -49,8 +52,11 @@ struct step {
 	bool changes, tried, done;
 	const char *effect;
 	bool asks;
+	int (*upload)(const struct step *s);
 	int (*prepare)(const struct step *s);
 	int (*run)(const struct step *s);
+	int (*settle)(const struct step *s, bool created);
+	int (*local)(const struct step *s);
 	int (*await)(const struct step *s);
 	void *ctx;
 	const struct xos_addr *vip;
@@ -91,6 +97,21 @@ extern const struct section section_settings, section_users, section_acl, sectio
 	section_sites, section_services, section_programs, section_backup;
 
 int plan_make(const struct doc *file, bool prune, struct plan *out);
+/* With @removals, only those count. */
+bool plan_has_changes(const struct plan *p, bool removals);
+/* A text that identifies the changes, with their old and new values. */
+const char *plan_digest(const struct plan *p);
+/* Wait until everything in the file runs; with @nowait, but for the vips. */
+int plan_await(const struct plan *p, bool nowait);
+/* Until step_leave(), errors name @s, and results are not printed. */
+void step_enter(const struct step *s);
+/* Return: @status. */
+int step_leave(int status);
+/* Call @fn between these two, unless it is NULL. */
+int step_call(int (*fn)(const struct step *s), const struct step *s);
+
+#define plan_for_each(s, p) for (struct step * (s) = (p)->v; (s) < (p)->v + (p)->n; (s)++)
+
 /* The file names this entry. Fails if it has done so before, perhaps in another spelling. */
 int plan_name(struct plan *p, const char *kind, const char *name);
 /* Once for each entry, after its section was read: is it to be removed? */

@@ -9,7 +9,10 @@
 #include <validate/catalog.h>
 
 #include "failure.h"
+#include "inputs.h"
 #include "oci/oci.h"
+#include "oci/source.h"
+#include "stream.h"
 #include "vip/site.h"
 
 /* The port of a program that was just deleted may still be open. */
@@ -38,9 +41,40 @@ static bool restarts(const struct program_step *x)
 			 deployed_encode(program_words, without_placement(&x->wanted)));
 }
 
-static int fetch_image(const struct step *s)
+static bool copies_directory(const struct program_step *x)
 {
-	return oci_prepare(&((const struct program_step *)s->ctx)->wanted);
+	return !x->old.kind && x->wanted.from;
+}
+
+static int upload_program(const struct step *s)
+{
+	const struct program_step *x = s->ctx;
+	const struct definition *d = &x->wanted;
+	int status = oci_prepare(d);
+	FILE *volume = NULL;
+
+	if (status == EXIT_OK && d->new_image)
+		status = input_upload(input_name("image", s->name), oci_packed(d));
+	if (status != EXIT_OK || !copies_directory(x))
+		return status;
+	status = stream_temp_file(&volume) ?: image_create(volume, d->size, d->from, &d->spec);
+	status = status ?: input_upload(input_name("directory 'from'", s->name), volume);
+	stream_close(&volume);
+	return status;
+}
+
+static int open_uploads(const struct step *s)
+{
+	struct program_step *x = s->ctx;
+	struct definition *d = &x->wanted;
+	int status = EXIT_OK;
+
+	if (d->new_image)
+		status = input_open(input_name("image", s->name), &d->new_image->submitted);
+	if (status == EXIT_OK && copies_directory(x))
+		status = input_open(input_name("directory 'from'", s->name), &d->volume);
+	d->from = NULL;
+	return status;
 }
 
 static int run_program(const struct step *s)
@@ -82,6 +116,14 @@ static int await_program(const struct step *s)
 	return status;
 }
 
+/* A new program that does not start is deleted, as if its step had not been interrupted. */
+static int settle_program(const struct step *s, bool created)
+{
+	struct remote r = { .name = bytes_str(s->name) };
+
+	return created ? program_await_new(&r, false) : await_program(s);
+}
+
 /*
  * A default must not change what clients reach, nor the host name, files, replicas or volume. Nor may
  * a file that was written for an earlier release take away what the migration gave the program.
@@ -110,6 +152,28 @@ static void keep_options(struct definition *d, const struct deployed *present, c
 	d->size = old->size;
 }
 
+static int pin_image(struct definition *d, const struct wire_prog_spec *old, const struct doc *t)
+{
+	const char *name = input_name("image", t->key);
+	const struct bytes *resolved = input_find(&inputs.resolved, name);
+	struct buf b = scratch_buf(d->spec.image.len ? DESIRED_VALUE_MAX : 0);
+	struct wire_operation_image image;
+	int status = EXIT_OK;
+
+	if (resolved &&
+	    (wire_set_decode(&wire_operation_image_set, *resolved, &image) || !image.digest.len))
+		resolved = NULL;
+	if (inputs_submitted() && d->spec.image.len)
+		status = oci_adopt(d, old, resolved ? &image : NULL);
+	status = status ?: oci_pin(d, old, doc_path(t, "."));
+	image = (struct wire_operation_image){ d->spec.image, d->spec.image_digest,
+					       d->spec.image_config };
+	if (status == EXIT_OK && image.name.len &&
+	    !wire_set_encode(&wire_operation_image_set, &image, &b))
+		input_record(&inputs.resolved, name, buf_bytes(&b));
+	return status;
+}
+
 static int take_definition(struct program_step *x, const struct doc *t)
 {
 	const struct definition *old = x->old.program;
@@ -122,7 +186,7 @@ static int take_definition(struct program_step *x, const struct doc *t)
 	if (old)
 		keep_options(d, &x->old, t);
 	status = doc_options(t, program_words, d);
-	status = status ?: oci_pin(d, old ? &old->spec : NULL, doc_path(t, "."));
+	status = status ?: pin_image(d, old ? &old->spec : NULL, t);
 	d->ports.given = true;
 	if (status == EXIT_OK && !d->spec.command.len && !d->spec.image.len)
 		return fail(EXIT_SYNTAX, "%s: 'command' or 'image' is required", t->key);
@@ -261,7 +325,8 @@ static int check_change(struct plan *p, const char *name, const struct program_s
 	const struct definition *d = &x->wanted;
 	struct changes changes = plan_changes(p, NULL);
 	const struct desired_state *planned;
-	int status = x->old.kind ? EXIT_OK : image_check(d->from, d->spec.data);
+	int status = x->old.kind || inputs_submitted() ? EXIT_OK :
+							 image_check(d->from, d->spec.data);
 
 	/* The earlier programs of the file will have changed by then. */
 	for (const struct step *s = p->v; s < p->v + p->n; s++) {
@@ -317,8 +382,10 @@ static int plan_program(struct plan *p, const struct doc *t)
 		s->effect = "discards the volume of an interrupted creation or restore";
 	else if (spec->port && !spec->more_ports.n && !spec->listen && !spec->has_vip)
 		s->effect = "only programs can connect without \"listen\" or \"vip\"";
-	s->prepare = fetch_image;
+	s->upload = upload_program;
+	s->prepare = open_uploads;
 	s->run = run_program;
+	s->settle = settle_program;
 	s->await = await_program;
 	s->ctx = x;
 	s->site = site;

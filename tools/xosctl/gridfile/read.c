@@ -234,39 +234,39 @@ static int read_stream(struct reader *r, struct doc *out)
 	return status;
 }
 
-static int load(FILE *f, struct reader *r)
-{
-	struct buf raw = scratch_buf(GRIDFILE_SIZE_MAX + 1);
-	unsigned int line;
-	const char *why;
-	char *text;
-
-	raw.len = fread(raw.data, 1, raw.cap, f);
-	if (ferror(f))
-		return fail(EXIT_REFUSED, "%s: %m", r->file);
-	if (raw.len == raw.cap)
-		return fail(EXIT_SYNTAX, "%s is larger than %d MiB", r->file,
-			    GRIDFILE_SIZE_MAX >> 20);
-	r->text = text = scratch_alloc(TEXTFILE_SIZE(raw.len));
-	why = textfile_decode(buf_bytes(&raw), text, &line);
-	return why ? refuse(r, line, why) : EXIT_OK;
-}
-
-int doc_read(const char *path, struct doc *out)
+int doc_load(const char *path, struct doc_source *out)
 {
 	bool piped = !strcmp(path, "-");
-	struct reader r = { .file = piped ? "standard input" : path, .text = "" };
+	struct buf raw = scratch_buf(GRIDFILE_SIZE_MAX + 1);
 	FILE *f = piped ? stdin : fopen(path, "re");
 	int status;
 
-	*out = (struct doc){ .type = DOC_NOTHING };
 	if (!f)
 		return fail(EXIT_REFUSED, "%s: %m", path);
-	status = (piped ? stream_claim_stdin() : EXIT_OK) ?: load(f, &r);
+	status = piped ? stream_claim_stdin() : EXIT_OK;
+	raw.len = status ? 0 : fread(raw.data, 1, raw.cap, f);
+	*out = (struct doc_source){ piped ? "standard input" : path, buf_bytes(&raw) };
+	if (ferror(f))
+		status = fail(EXIT_REFUSED, "%s: %m", out->name);
 	if (!piped)
 		fclose(f);
-	if (status != EXIT_OK)
-		return status;
+	if (raw.len == raw.cap)
+		return fail(EXIT_SYNTAX, "%s is larger than %d MiB", out->name,
+			    GRIDFILE_SIZE_MAX >> 20);
+	return status;
+}
+
+int doc_parse(struct doc_source source, struct doc *out)
+{
+	char *text = scratch_alloc(TEXTFILE_SIZE(source.raw.len));
+	struct reader r = { .file = source.name, .text = text };
+	unsigned int line;
+	const char *why = textfile_decode(source.raw, text, &line);
+	int status;
+
+	*out = (struct doc){ .type = DOC_NOTHING };
+	if (why)
+		return refuse(&r, line, why);
 	if (!yaml_parser_initialize(&r.parser))
 		return fail(EXIT_REFUSED, "out of memory");
 	yaml_parser_set_input_string(&r.parser, (const unsigned char *)r.text, strlen(r.text));

@@ -20,15 +20,21 @@
 #define VNODE_COMMANDS \
 	"create delete deploy entropy grow place policy pull restart restore run scheduler start stop undelete upgrade"
 
+static char person[WIRE_HISTORY_RECORD_PERSON_LEN_MAX + 1];
 static char running[WIRE_HISTORY_RECORD_COMMAND_LEN_MAX + 1];
 static struct {
 	struct wire_history_change *v;
 	uint32_t n;
 } notes;
 
+void record_as(struct bytes who, const char *command)
+{
+	snprintf(person, sizeof(person), "%s", scratch_text(who));
+	snprintf(running, sizeof(running), "%s", command);
+}
+
 const char *record_person(void)
 {
-	static char person[WIRE_HISTORY_RECORD_PERSON_LEN_MAX + 1];
 	const char *name = getenv("SUDO_USER") ?: getenv("DOAS_USER");
 	const struct passwd *account;
 

@@ -12,6 +12,8 @@ int record_command(const struct object *object, const struct command *command, s
 void history_note(const char *kind, const char *name, const struct bytes *before,
 		  const struct bytes *after);
 
+/* In the worker: the changes are those of this person and command. */
+void record_as(struct bytes who, const char *command);
 /* The account that runs the command; behind sudo and su, the one that logged in. */
 const char *record_person(void);
 /* The attribute "author" of the next update. */

@@ -8,8 +8,9 @@
 #include <vnode/container/vnode.h>
 
 #include "failure.h"
+#include "inputs.h"
 
-/* @source is the file as the commands take it, and @file its name with the hash. */
+/* @file is the name with the hash. @source is its path, or NULL if vnoded has it. */
 struct service_step {
 	struct deployed old;
 	struct service_options wanted;
@@ -23,11 +24,12 @@ static int locate(struct service_step *x, const struct doc *t, const char *given
 	struct bytes content;
 	int status;
 
-	x->source = doc_path(t, given);
-	if (!strchr(given, '/') && access(x->source, F_OK)) {
-		x->source = x->file;
+	x->source = NULL;
+	if (!strchr(given, '/') && (inputs_submitted() || access(doc_path(t, given), F_OK)))
 		return vnode_import(x->wanted.about.name, given, x->file);
-	}
+	if (inputs_submitted())
+		return input_missing(scratch_printf("the file %s", given));
+	x->source = doc_path(t, given);
 	status = vnode_file_verdict(x->source, file_load(x->source, &content));
 	if (status == EXIT_OK)
 		file_name_of(x->source, content, x->file);
@@ -54,15 +56,20 @@ static int locate_hashed(struct service_step *x, const struct doc *t, const char
 
 static int resolve_file(struct service_step *x, const struct doc *t)
 {
+	const char *name = input_name("file", t->key);
+	const struct bytes *resolved = input_find(&inputs.resolved, name);
 	struct bytes *path = &x->wanted.about.path;
 	int status;
 
 	if (!path->len)
 		return fail(EXIT_SYNTAX, "%s: 'service: FILE' is missing", t->key);
-	if (bytes_eq(*path, x->old.service.about.path))
+	if (resolved)
+		*path = *resolved;
+	if (resolved || bytes_eq(*path, x->old.service.about.path))
 		return EXIT_OK;
 	status = (file_is_hashed(*path) ? locate_hashed : locate)(x, t, scratch_text(*path));
 	*path = bytes_str(x->file);
+	input_record(&inputs.resolved, name, *path);
 	return status;
 }
 
@@ -87,13 +94,32 @@ static int check_options(const struct service_step *x)
 	return deployed_check_placement(&x->old, is->replicas, scratch_text(is->where));
 }
 
+/* vnoded keeps a file that no service uses for a week. */
+static int upload_service(const struct step *s)
+{
+	const struct service_step *x = s->ctx;
+	char staged[FILE_NAME_SIZE];
+	struct client *c;
+	int status;
+
+	if (!x->source || (x->old.kind && !upgrades(x)))
+		return EXIT_OK;
+	status = vnode_open_patient(&c) ?: vnode_stage(x->wanted.about.name, x->source, staged);
+	if (status == EXIT_OK && strcmp(staged, x->file) != 0)
+		return fail(EXIT_REFUSED, "%s has changed meanwhile; repeat the command",
+			    x->source);
+	return status;
+}
+
 static int run_service(const struct step *s)
 {
 	const struct service_step *x = s->ctx;
+	struct client *c;
 
 	if (!x->old.kind)
-		return service_deploy(&x->wanted, x->source, true);
-	return service_redefine(&x->old.service, &x->wanted, x->source) ?:
+		return service_deploy(&x->wanted, NULL, true);
+	return vnode_open_patient(&c)				     ?:
+		       service_redefine(&x->old.service, &x->wanted) ?:
 		       deployed_place(s->name, &x->old, x->wanted.replicas,
 				      scratch_text(x->wanted.where));
 }
@@ -151,6 +177,7 @@ static int plan_service(struct plan *p, const struct doc *t)
 		     &value);
 	if (upgrades(x))
 		s->effect = "restarts with the new file";
+	s->upload = upload_service;
 	s->run = run_service;
 	s->await = await_service;
 	s->ctx = x;

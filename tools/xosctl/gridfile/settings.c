@@ -123,22 +123,19 @@ void describe_schedule(struct bytes value, struct fields *out)
 	backup_schedule_options(value, put_option, out);
 }
 
+/* An earlier command may have been interrupted, or have run on a machine without the authority. */
 static int seal_authority(const struct step *s)
 {
 	struct wire_backup_schedule schedule;
 
+	if (!s->changes) {
+		authority_check_sealed();
+		return EXIT_OK;
+	}
 	if (!wire_set_decode(&wire_backup_schedule_set, *s->after, &schedule) &&
 	    schedule.recipients.len)
 		return backup_authority_seal();
 	backup_warn_unencrypted();
-	return EXIT_OK;
-}
-
-/* An earlier command may have been interrupted, or have run on a machine without the authority. */
-static int check_authority(const struct step *s)
-{
-	if (!s->changes)
-		authority_check_sealed();
 	return EXIT_OK;
 }
 
@@ -178,12 +175,9 @@ static int plan_backup(struct plan *p, const struct doc *t)
 	doc_blame(t);
 	status = status ?: backup_schedule_encode(&words, p->state, true, &b);
 	value = buf_bytes(&b);
-	if (status == EXIT_OK) {
-		struct step *s = plan_store(p, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME, &value);
-
-		s->run = seal_authority;
-		s->await = check_authority;
-	}
+	if (status == EXIT_OK)
+		plan_store(p, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME, &value)->local =
+			seal_authority;
 	return status;
 }
 

@@ -249,6 +249,19 @@ static bool keeps_rules(const struct plan *p, const char *name)
 	return file_has(p, &section_acl, bytes_str(name));
 }
 
+static int record_issued(const struct step *s)
+{
+	return user_record_issued(s->name);
+}
+
+static void plan_deletion(struct plan *p, const struct desired_entry *user)
+{
+	struct step *s = plan_add(p, STEP_ACCESS, user->kind, user->name, &user->value, NULL);
+
+	s->effect = "revokes its credentials permanently";
+	s->upload = record_issued;
+}
+
 static int plan_users(struct plan *p, const struct doc *t)
 {
 	const struct valid_credentials valid = credentials_of(p->state);
@@ -263,8 +276,7 @@ static int plan_users(struct plan *p, const struct doc *t)
 		if (plan_prunes(p, e->kind, e->name) &&
 		    (user_exists(&valid, e->name) ||
 		     (user_revoked(view, e->name) && !keeps_rules(p, e->name))))
-			plan_add(p, STEP_ACCESS, e->kind, e->name, &e->value, NULL)->effect =
-				"revokes its credentials permanently";
+			plan_deletion(p, e);
 	}
 	return status;
 }

@@ -16,6 +16,7 @@
 #include "cmd/acl.h"
 #include "cmd/cmd.h"
 #include "cmd/vo.h"
+#include "gridfile/inputs.h"
 #include "local.h"
 #include "retry.h"
 
@@ -51,27 +52,54 @@ bool user_stage_unmap(struct update *u, struct user_view view, const char *name,
  * The grid has no list of the certificates from "vo issue", and they would get the permissions of the
  * name's next user. The authority on this machine, if any, has one.
  */
-static int stage_issued(struct update *u, struct user_view view, const char *name)
+static int find_issued(const char *name, struct bytes *ids)
 {
 	const char *dir = scratch_printf("%s/" VO_HOME_DIR, getenv("HOME") ?: "");
 	char reason[SECURE_REASON_MAX];
 	struct authority a;
+	struct buf b;
 
+	*ids = bytes_str("");
 	if (access(scratch_printf("%s/authority.pem", dir), F_OK))
 		return EXIT_OK;
 	if (authority_open(dir, nullptr, time(nullptr), &a, reason))
 		return fail(EXIT_REFUSED, "%s", reason);
+	b = scratch_buf((size_t)a.issued_n * XOS_ID_LEN);
 	for (const struct authority_record *r = a.issued; r < a.issued + a.issued_n; r++) {
-		if (r->who.role == SECURE_ROLE_CLIENT && !strcmp(r->who.name, name) &&
-		    !user_view_revoked(view, &r->who.id))
-			*SCRATCH_PUSH(u) = (struct desired_change){
-				.kind = DESIRED_REVOKED,
-				.name = hex_format(r->who.id.b, XOS_ID_LEN,
-						   scratch_alloc(ID_TEXT_MAX))
-			};
+		if (r->who.role == SECURE_ROLE_CLIENT && !strcmp(r->who.name, name))
+			buf_append(&b, r->who.id.b, XOS_ID_LEN);
 	}
 	authority_close(&a);
+	*ids = buf_bytes(&b);
 	return EXIT_OK;
+}
+
+int user_record_issued(const char *name)
+{
+	struct bytes ids;
+	int status = find_issued(name, &ids);
+
+	if (ids.len)
+		input_record(&inputs.resolved, input_name("certificates", name), ids);
+	return status;
+}
+
+static int stage_issued(struct update *u, struct user_view view, const char *name)
+{
+	const struct bytes *given = input_find(&inputs.resolved, input_name("certificates", name));
+	struct bytes ids = given ? *given : bytes_str("");
+	int status = inputs_submitted() ? EXIT_OK : find_issued(name, &ids);
+	struct xos_id id;
+
+	for (size_t at = 0; at + XOS_ID_LEN <= ids.len; at += XOS_ID_LEN) {
+		memcpy(id.b, ids.data + at, XOS_ID_LEN);
+		if (!user_view_revoked(view, &id))
+			*SCRATCH_PUSH(u) = (struct desired_change){
+				.kind = DESIRED_REVOKED,
+				.name = hex_format(id.b, XOS_ID_LEN, scratch_alloc(ID_TEXT_MAX))
+			};
+	}
+	return status;
 }
 
 int user_stage_deletion(struct update *u, struct user_view view, const char *name)

@@ -3,6 +3,8 @@
 #ifndef _XOS_XOSCTL_OCI_OCI_H
 #define _XOS_XOSCTL_OCI_OCI_H
 
+#include <common/wire/generated/operation.h>
+
 #include "program/program_impl.h"
 
 /* pin.c */
@@ -12,11 +14,19 @@ extern const struct word_type image_type, entrypoint_type;
  * the directory of the grid file, whose tags keep their digests; NULL for a command line.
  */
 int oci_pin(struct definition *d, const struct wire_prog_spec *old, const char *file_dir);
+/*
+ * For the worker, before oci_pin(): give @d the @image that the command has found. With NULL, the
+ * reference must mean the image of @old. This reads neither a file nor a registry.
+ */
+int oci_adopt(struct definition *d, const struct wire_prog_spec *old,
+	      const struct wire_operation_image *image);
 /* Is the stored reference @name an archive or a tag, and not just a repository? */
 bool oci_can_change(const char *name);
 
 /* store.c. Download the image, unless the program has it. */
 int oci_prepare(const struct definition *d);
+/* After that, if @d has a new image: its file, until the next download. */
+FILE *oci_packed(const struct definition *d);
 /* Also copy it into the volume, and encode @d again. */
 int oci_store(struct remote *r, struct definition *d, struct wire_vol_config *config);
 

@@ -4,6 +4,9 @@
 
 #include <unistd.h>
 
+#include <common/base/assert.h>
+
+#include "gridfile/inputs.h"
 #include "source.h"
 
 static int take_image(struct args *args, const struct word *w, void *member)
@@ -63,8 +66,10 @@ static int choose_image(struct definition *d, const struct wire_prog_spec *old,
 	struct oci_source *source = scratch_alloc(sizeof(*source));
 	const char *pinned = old ? scratch_text(old->image_digest) : "";
 	struct wire_prog_spec *s = &d->spec;
-	int status = oci_parse(scratch_text(s->image), file_dir ?: ".", source);
+	int status;
 
+	xassert(!inputs_submitted());
+	status = oci_parse(scratch_text(s->image), file_dir ?: ".", source);
 	if (status != EXIT_OK)
 		return status;
 	s->image = bytes_str(source->name);
@@ -86,6 +91,37 @@ static int choose_image(struct definition *d, const struct wire_prog_spec *old,
 		s->image = old->image;
 	s->image_config = old->image_config;
 	s->image_place = old->image_place;
+	return EXIT_OK;
+}
+
+static int check_unchanged(struct bytes reference, const struct wire_prog_spec *old)
+{
+	struct oci_source source;
+	int status = oci_parse(scratch_text(reference), "/", &source);
+
+	if (status != EXIT_OK ||
+	    (old && bytes_eq(bytes_str(source.name), old->image) &&
+	     (!source.digest || bytes_eq(bytes_str(source.digest), old->image_digest))))
+		return status;
+	return input_missing(scratch_printf("the image %.*s", TEXT(reference)));
+}
+
+int oci_adopt(struct definition *d, const struct wire_prog_spec *old,
+	      const struct wire_operation_image *image)
+{
+	struct wire_prog_spec *s = &d->spec;
+	int status = image ? EXIT_OK : check_unchanged(s->image, old);
+
+	if (status != EXIT_OK)
+		return status;
+	s->image = image ? image->name : old->image;
+	s->image_digest = image ? image->digest : old->image_digest;
+	s->image_config = image ? image->config : old->image_config;
+	s->has_image_config = s->has_image_place = true;
+	if (old && bytes_eq(s->image_digest, old->image_digest))
+		s->image_place = old->image_place;
+	else
+		d->new_image = scratch_alloc(sizeof(*d->new_image));
 	return EXIT_OK;
 }
 

@@ -17,6 +17,7 @@
  * @config_digest: of the configuration that oci_inspect() has read
  * @by_tag: @digest was not given, but looked up
  * @local: @location is a path
+ * @submitted: in the worker, the packed image
  */
 struct oci_source {
 	const char *name;
@@ -27,6 +28,7 @@ struct oci_source {
 	const char *config_digest;
 	bool by_tag;
 	bool local;
+	FILE *submitted;
 };
 
 /* reference.c. Relative paths begin at @base. */

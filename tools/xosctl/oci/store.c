@@ -19,7 +19,7 @@ int oci_prepare(const struct definition *d)
 {
 	const char *reference;
 
-	if (!d->new_image)
+	if (!d->new_image || d->new_image->submitted)
 		return EXIT_OK;
 	reference = scratch_printf("%s@%s", d->new_image->name, d->new_image->digest);
 	if (packed && !strcmp(packed_reference, reference))
@@ -29,15 +29,20 @@ int oci_prepare(const struct definition *d)
 	return image_check(NULL, d->spec.data) ?: oci_fetch(d->new_image, &packed);
 }
 
-static int upload(struct remote *r, struct wire_prog_place *out)
+FILE *oci_packed(const struct definition *d)
+{
+	return d->new_image->submitted ?: packed;
+}
+
+static int upload(struct remote *r, int fd, struct wire_prog_place *out)
 {
 	static uint8_t data[WIRE_PROG_PIECE_MAX];
-	struct wire_prog_store m = { .place.length = (uint64_t)lseek(fileno(packed), 0, SEEK_END) };
+	struct wire_prog_store m = { .place.length = (uint64_t)lseek(fd, 0, SEEK_END) };
 	int status;
 
 	arc4random_buf(&m.place.id, sizeof(m.place.id));
 	do {
-		ssize_t len = pread(fileno(packed), data, sizeof(data), (off_t)m.position);
+		ssize_t len = pread(fd, data, sizeof(data), (off_t)m.position);
 
 		if (len < 0)
 			return stream_temp_failed(errno);
@@ -46,7 +51,7 @@ static int upload(struct remote *r, struct wire_prog_place *out)
 		if (status != EXIT_OK || r->error)
 			return status;
 		m.position += m.data.len;
-		while (pipeline_store(r, &m, fileno(packed)))
+		while (pipeline_store(r, &m, fd))
 			progress_show("%llu of %llu MiB of the image stored",
 				      (unsigned long long)m.position >> 20,
 				      (unsigned long long)m.place.length >> 20);
@@ -64,7 +69,7 @@ int oci_store(struct remote *r, struct definition *d, struct wire_vol_config *co
 		return status;
 	r->tolerated = ESTALE;
 	for (int try = 0; try < STORE_TRIES; try++) {
-		status = upload(r, &d->spec.image_place);
+		status = upload(r, fileno(oci_packed(d)), &d->spec.image_place);
 		if (status != EXIT_OK || !r->error)
 			return status ?: definition_encode(d, config);
 	}

@@ -70,7 +70,6 @@ static int copy_mounted(FILE *image, const char *point, const char *dir, enum di
 {
 	bool into_image = direction != EXPORT, owned;
 	char device[LOOP_PATH_MAX], data[PATH_MAX + sizeof(LOOP_DATA_DIR)];
-	int failed = 0;
 
 	snprintf(data, sizeof(data), "%s/" LOOP_DATA_DIR, point);
 	if (unshare(CLONE_NEWNS) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) ||
@@ -81,9 +80,7 @@ static int copy_mounted(FILE *image, const char *point, const char *dir, enum di
 			    "cannot mount an image of the volume on a loop device: %m");
 	if (!into_image)
 		shift_owners(data, false);
-	if (dir)
-		failed = TOOL("cp", "-aHT", "--", into_image ? dir : data, into_image ? data : dir);
-	if (failed)
+	if (TOOL("cp", "-aHT", "--", into_image ? dir : data, into_image ? data : dir))
 		return fail(
 			EXIT_REFUSED,
 			into_image ?
@@ -265,10 +262,10 @@ static uint64_t fingerprint(const char *dir)
 /* The files of a running database would come from different moments, which no recovery repairs. */
 static int copy_unchanged(FILE *image, const char *from, enum direction direction)
 {
-	uint64_t before = from ? fingerprint(from) : 0;
+	uint64_t before = fingerprint(from);
 	int status = copy(image, from, direction);
 
-	if (status != EXIT_OK || !from || fingerprint(from) == before)
+	if (status != EXIT_OK || fingerprint(from) == before)
 		return status;
 	return fail(
 		EXIT_REFUSED,
@@ -276,16 +273,31 @@ static int copy_unchanged(FILE *image, const char *from, enum direction directio
 		from);
 }
 
+/* debugfs exits with 0 after any error, so the result is read back. */
+static int add_empty_directory(FILE *image)
+{
+	static const char script[] =
+		"printf 'mkdir %s\\nsif %s mode 040700\\n' $1 $1 | debugfs -w -f - $0 2>&1; "
+		"debugfs -R \"stat $1\" $0 2>&1 | grep -q 'directory *Mode: *0700'";
+
+	if (TOOL("sh", "-c", script, path_of(image), LOOP_DATA_DIR))
+		return fail(EXIT_REFUSED,
+			    "debugfs cannot write the volume; check the free space in %s",
+			    stream_temp_dir());
+	return EXIT_OK;
+}
+
 int image_create(FILE *image, uint64_t size, const char *from, const struct wire_prog_spec *spec)
 {
-	if (image_check(from, spec->data))
-		return EXIT_REFUSED;
 	if (ftruncate(fileno(image), (off_t)size))
 		return stream_temp_failed(errno);
 	if (TOOL("mke2fs", "-qF", "-text4", "-Tdefault", "-b4096", "-m0", "-I256", "-i16384", "-O",
-		 (EXT4_FEATURES), "-Elazy_itable_init=1,lazy_journal_init=1", path_of(image)))
+		 (EXT4_FEATURES), "-Elazy_itable_init=1,lazy_journal_init=1,root_owner=0:0",
+		 path_of(image)))
 		return fail(EXIT_REFUSED,
 			    "mke2fs cannot create the volume; it is in the package e2fsprogs");
+	if (!from)
+		return add_empty_directory(image);
 	return copy_unchanged(image, from,
 			      spec->image.len && runs_as_root(spec) ? IMPORT_WITH_OWNERS : IMPORT);
 }

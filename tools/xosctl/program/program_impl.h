@@ -71,6 +71,8 @@ struct definition {
 	struct bytes fallback;
 	/* Where to get an image that the program does not have yet. */
 	struct oci_source *new_image;
+	/* The first contents of its volume, if they have been made from @from already. */
+	FILE *volume;
 	struct port_list ports;
 	struct port_list listens;
 	struct wire_prog_port merged[WIRE_PROG_PORTS_MAX];
@@ -163,6 +165,7 @@ bool pipeline_store(const struct remote *r, struct wire_prog_store *m, int fd);
 /* image.c */
 /* Could image_create() copy @from, which may be NULL, for a program that sees it at @data? */
 int image_check(const char *from, struct bytes data);
+/* This needs root only for a @from. */
 int image_create(FILE *image, uint64_t size, const char *from, const struct wire_prog_spec *spec);
 int image_contents(void *image, change_fn take, void *ctx);
 

@@ -433,20 +433,18 @@ int program_run(struct remote *r, struct definition *d)
 {
 	struct wire_vol_config checked;
 	struct client *agent;
-	FILE *image;
-	int status;
+	FILE *made = NULL;
+	int status = definition_encode(d, &checked) ?: vnode_open_patient(&agent);
 
-	status = definition_encode(d, &checked);
-	status = status ?: vnode_open_patient(&agent) ?: stream_temp_file(&image);
-	if (status != EXIT_OK)
-		return status;
-	if (d->spec.data.len)
-		status = image_create(image, d->size, d->from, &d->spec);
+	if (status == EXIT_OK && !d->volume)
+		status = stream_temp_file(&made);
+	if (made && d->spec.data.len)
+		status = image_create(made, d->size, d->from, &d->spec);
 	if (status == EXIT_OK) {
-		status = program_create(r, d, image_contents, image);
+		status = program_create(r, d, image_contents, d->volume ?: made);
 		vnode_report_unknown(r->name, status);
 	}
-	fclose(image);
+	stream_close(&made);
 	if (status != EXIT_OK)
 		return status;
 	status = program_await_new(r, false);
@@ -481,6 +479,8 @@ int program_run_cmd(struct args *args)
 		return status;
 	definition_init(&d, r.name);
 	status = definition_parse(args, &d);
+	if (status == EXIT_OK && d.spec.data.len)
+		status = image_check(d.from, d.spec.data);
 	s = status == EXIT_OK ? desired_peek(false) : NULL;
 	if (s && desired_find(s, VNODE_KIND, scratch_text(r.name)) && program_is_unfinished(&r))
 		status = program_discard_unfinished(&r);

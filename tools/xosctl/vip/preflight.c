@@ -18,6 +18,7 @@
 #include <validate/vip.h>
 
 #include "agent.h"
+#include "gridfile/inputs.h"
 #include "cmd/text.h"
 #include "desired.h"
 #include "validated.h"
@@ -44,12 +45,22 @@ static int check_pair(const char *certificate, const char *key, struct bytes pem
 		    certificate, key ? key : certificate, gnutls_strerror(err));
 }
 
-static int append_file(const char *path, char end, struct buf *out)
+static int read_pem(const char *path, struct secure_blob *out)
 {
+	const struct bytes *given = input_find(&inputs.files, path);
 	char reason[SECURE_REASON_MAX];
-	struct secure_blob file;
-	int err = secure_text_read(path, false, &file, reason);
+	int err;
 
+	if (inputs_submitted()) {
+		if (!given)
+			return input_missing(scratch_printf("the file %s", path));
+		*out = (struct secure_blob){ calloc(1, given->len + 1), given->len };
+		if (!out->data)
+			return fail(EXIT_REFUSED, "out of memory");
+		memcpy(out->data, given->data, given->len);
+		return EXIT_OK;
+	}
+	err = secure_text_read(path, false, out, reason);
 	if (err == -EINVAL)
 		return fail(
 			EXIT_REFUSED,
@@ -57,6 +68,17 @@ static int append_file(const char *path, char end, struct buf *out)
 			path);
 	if (err)
 		return fail(EXIT_REFUSED, "%s", reason);
+	input_record(&inputs.files, path, bytes_str((const char *)out->data));
+	return EXIT_OK;
+}
+
+static int append_file(const char *path, char end, struct buf *out)
+{
+	struct secure_blob file = {};
+	int err, status = read_pem(path, &file);
+
+	if (!file.data)
+		return status;
 	err = buf_append(out, file.data, strlen((char *)file.data)) ?: buf_append(out, &end, 1);
 	secure_blob_wipe(&file);
 	return err ? fail(EXIT_REFUSED, "the certificates exceed %zu bytes", out->cap) : EXIT_OK;

@@ -159,18 +159,8 @@ static int run_if(bool needed, const char *command, const char *name, const char
 	return needed ? step_command(&object_vnode, command, name, value, NULL) : EXIT_OK;
 }
 
-static int upgrade(const struct service_options *is, const char *source)
-{
-	const char *file = source ?: scratch_text(is->about.path);
-	char staged[FILE_NAME_SIZE];
-	int status = source ? vnode_stage_upgrade(is->about.name, &file, staged) : EXIT_OK;
-
-	return status ?: vnode_upgrade(is->about.name, bytes_str(file), is->untried);
-}
-
 /* The policy hot allows no trial of a new file, and only it allows fresh entropy. */
-int service_redefine(const struct service_options *was, const struct service_options *is,
-		     const char *source)
+int service_redefine(const struct service_options *was, const struct service_options *is)
 {
 	const struct wire_vn_about *a = &was->about, *b = &is->about;
 	const char *name = scratch_text(b->name);
@@ -179,7 +169,7 @@ int service_redefine(const struct service_options *was, const struct service_opt
 	int status = run_if(entropy && !b->fresh_entropy, "entropy", name, "fixed");
 
 	if (status == EXIT_OK && !bytes_eq(a->path, b->path))
-		status = upgrade(is, source);
+		status = vnode_upgrade(b->name, b->path, is->untried);
 	status = status ?:
 			  run_if(a->policy != b->policy, "policy", name,
 				 vnode_policy_name(b->policy));

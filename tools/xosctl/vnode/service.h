@@ -45,11 +45,10 @@ int service_take_entropy(struct args *args, bool *fresh);
 
 /* Do they agree in the options that are fixed when a service is created? */
 bool service_can_become(const struct service_options *was, const struct service_options *is);
-/* Give a running service the file and the options of @is. @source is NULL if vnoded has the file. */
-int service_redefine(const struct service_options *was, const struct service_options *is,
-		     const char *source);
+/* Give a running service the file and the options of @is. vnoded has that file. */
+int service_redefine(const struct service_options *was, const struct service_options *is);
 
-/* vnode.c: create the virtual node from the file at @path. */
+/* vnode.c: create the virtual node from the file at @path. With NULL, vnoded has the file of @o. */
 int service_deploy(const struct service_options *o, const char *path, bool wait);
 
 #endif

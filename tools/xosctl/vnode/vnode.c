@@ -183,12 +183,15 @@ int service_deploy(const struct service_options *o, const char *path, bool wait)
 	char file[FILE_NAME_SIZE];
 	struct client *c;
 	struct buf b;
-	int status = vnode_open_patient(&c) ?: vnode_stage(m.about.name, path, file);
+	int status = vnode_open_patient(&c) ?:
+			     path	    ? vnode_stage(m.about.name, path, file) :
+					      EXIT_OK;
 
 	if (status != EXIT_OK)
 		return status;
 	m.seq = client_next_seq(c);
-	m.about.path = bytes_str(file);
+	if (path)
+		m.about.path = bytes_str(file);
 	m.wait_ms = wait ? c->timeout_ms / 3 : 0;
 	b = agent_buffer();
 	if (wire_deploy_create_encode(&m, &b))

@@ -517,7 +517,7 @@ static int keep_definition(struct vnode_restore *r)
 	if (status == EXIT_OK && !bytes_eq(was.about.path, is.about.path) &&
 	    file_is_hashed(is.about.path))
 		status = vnode_restore_open_saved(r) ?: read_prologue(r->saved_file, &saved, true);
-	status = status ?: service_redefine(&was, &is, NULL);
+	status = status ?: service_redefine(&was, &is);
 	if (status == EXIT_REFUSED)
 		vnode_restore_delete(r);
 	return status;

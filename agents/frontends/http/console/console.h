@@ -74,6 +74,7 @@ struct sites;
 void console_sites(FILE *f, const struct status_view *v, const struct sites *all);
 void console_vip(FILE *f, const struct status_view *v);
 void console_backups(FILE *f, const struct status_view *v);
+void console_operations(FILE *f, const struct status_view *v);
 /* With a name in @v, only the latest events that mention it. */
 void console_events(FILE *f, const struct status_view *v);
 

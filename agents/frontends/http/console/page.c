@@ -112,6 +112,7 @@ static void put_grid(FILE *f, const struct status_view *v)
 static const struct console_route routes[] = {
 	{ "/", "Grid", put_grid, NULL, INSPECT_NOTHING },
 	{ "/backups", "Backups", console_backups, NULL, INSPECT_NOTHING },
+	{ "/operations", "Operations", console_operations, NULL, INSPECT_NOTHING },
 	{ "/events", "Events", console_events, NULL, INSPECT_NOTHING },
 	{ LINK_TO_MACHINE, "Machine", console_machine, console_has_machine, INSPECT_NOTHING },
 	{ LINK_TO_VNODE, "Virtual node", console_vnode, console_has_vnode, INSPECT_STATUS },

@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+name: operation
+protocol: xos-wire
+stored: [operation-record]
+type-base: 0x3c00
+doc: >-
+  Requests to xosd about operations, and the jobs that xosd gives to xos-worker. A request carries a
+  number; the response is any count of item messages with that number, then ctl-done.
+
+imports: [program]
+
+definitions:
+  - name: operation-state
+    type: enum
+    doc: The state of an operation. It only moves down this list.
+    entries:
+      - name: queued
+        doc: It waits for earlier operations.
+      - name: running
+        doc: It changes the grid, and later operations wait.
+      - name: verifying
+        doc: Its changes are complete, and it waits until they serve.
+      - name: done
+        doc: It has succeeded.
+      - name: failed
+        doc: It has failed. Changes that it had completed stay.
+      - name: cancelled
+        doc: It was cancelled. Changes that it had completed stay.
+      - name: outdated
+        doc: It has changed nothing, because its changes would have differed from the expected plan.
+  - name: operation-job-kind
+    type: enum
+    doc: What a job of the worker does.
+    entries:
+      - name: apply
+        doc: An attempt of an operation-submit.
+  - name: operation-uploads-max
+    type: const
+    value: 240
+    doc: Descriptors that one operation can bring.
+  - name: operation-phase-max
+    type: const
+    value: 300
+    doc: Bytes of a phase.
+  - name: operation-failure-max
+    type: const
+    value: 1024
+    doc: Bytes of the reason for a failure.
+
+attribute-sets:
+  - name: operation-record
+    doc: The value of an entry of the kind "operation". The entry is named by its number, in 20 digits.
+    attributes:
+      - { name: node, type: id, required: true, doc: "The owner, whose xosd has the input." }
+      - { name: nonce, type: u64, required: true, doc: Identifies the input there. }
+      - { name: machine, type: binary, max-len: 63, required: true, doc: The owner's name. }
+      - { name: person, type: binary, max-len: 64, required: true, doc: Who submitted it. }
+      - { name: command, type: string, max-len: 31, required: true, doc: What it does. }
+      - { name: submitted, type: u64, required: true, doc: Seconds since 1970. }
+      - { name: state, type: u32, enum: operation-state, required: true, doc: Its state. }
+      - { name: attempts, type: u32, required: true, doc: Jobs that were started for it. Only the latest may write. }
+      - { name: phase, type: binary, max-len: operation-phase-max, required: true, doc: The step that has begun last. }
+      - { name: stored, type: flag, doc: Its update of the desired state has committed. }
+      - { name: creating, type: flag, doc: The step creates a virtual node. }
+      - { name: abortable, type: flag, doc: The step may be interrupted. }
+      - { name: cancelling, type: flag, doc: It must begin no further step. }
+      - { name: ended, type: u64, required: true, doc: Seconds since 1970; 0 before its end. }
+      - { name: version, type: u64, required: true, doc: "At its end, the version of its last change; 0 for none." }
+      - { name: status, type: u32, required: true, doc: The exit status of its job; 0 if it ended without one. }
+      - { name: failure, type: binary, max-len: operation-failure-max, required: true, doc: Why it has not succeeded. }
+  - name: operation-file
+    doc: A named input of an operation.
+    attributes:
+      - { name: name, type: binary, max-len: 8192, required: true, doc: Its name. }
+      - { name: content, type: binary, max-len: 262144, required: true, doc: Its bytes. }
+  - name: operation-image
+    doc: The container image that a reference meant when the operation was submitted.
+    attributes:
+      - { name: name, type: binary, max-len: 8192, required: true, doc: The reference in its stored form. }
+      - { name: digest, type: binary, max-len: 255, required: true, doc: Of its manifest. }
+      - { name: config, type: nest, nested-attributes: prog-image, required: true, doc: Its configuration. }
+
+messages:
+  - name: operation-upload
+    doc: >-
+      The descriptor beside this message belongs to the connection's next operation-submit; for
+      administrators. It has no response.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: operation-submit
+    doc: Apply a grid file; for administrators. The response is an operation-item, as soon as the entry is stored.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: document, type: binary, max-len: 4194304, required: true, doc: The grid file. }
+      - { name: prune, type: flag, doc: Remove what it lacks. }
+      - { name: nowait, type: flag, doc: Do not wait until the vips serve. }
+      - { name: plan, type: string, max-len: 64, doc: The digest that its changes must have. }
+      - { name: files, type: nest, nested-attributes: operation-file, multi-attr: true, max-count: 4096, doc: The certificates and keys that it names. }
+      - { name: path, type: binary, max-len: 4096, doc: "The name of the grid file, for messages and relative names." }
+      - { name: resolved, type: nest, nested-attributes: operation-file, multi-attr: true, max-count: 4096, doc: The service files and images that it means. }
+      - { name: uploads, type: binary, max-len: 300, multi-attr: true, max-count: operation-uploads-max, doc: A name for each operation-upload. }
+      - { name: person, type: binary, max-len: 64, doc: The account that runs the command. }
+      - { name: timeout-ms, type: u32, doc: The timeout of the worker's requests. }
+      - { name: json, type: flag, doc: The worker logs its errors as JSON. }
+
+  - name: operation-show
+    doc: The response has an operation-item for each operation, the oldest first.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: id, type: u64, doc: Only this one; the error is ENOENT if there is none. }
+      - { name: wait-ms, type: u32, checks: {max: 30000}, doc: First wait this long for its end. }
+
+  - name: operation-cancel
+    doc: >-
+      Begin no further step of an operation; for administrators. The response is an operation-item. The
+      error is EALREADY if it has ended in another way.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: id, type: u64, required: true, doc: The operation. }
+
+  - name: operation-item
+    doc: One operation.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: id, type: u64, required: true, doc: Its number. }
+      - { name: command, type: string, max-len: 31, required: true, doc: What it does. }
+      - { name: state, type: u32, enum: operation-state, required: true, doc: Its state. }
+      - { name: machine, type: string, max-len: 63, required: true, doc: Its owner. }
+      - { name: person, type: binary, max-len: 64, required: true, doc: Who submitted it. }
+      - { name: submitted, type: u64, required: true, doc: Seconds since 1970. }
+      - { name: phase, type: binary, max-len: operation-phase-max, doc: The step that has begun last. }
+      - { name: cancelling, type: flag, doc: It ends after this step. }
+      - { name: ended, type: u64, doc: Seconds since 1970. }
+      - { name: version, type: u64, doc: The version of its last change; absent if it has changed nothing. }
+      - { name: status, type: u32, doc: "The exit status of xosctl, if the worker has reported the failure." }
+      - { name: failure, type: binary, max-len: operation-failure-max, doc: Why it has not succeeded. }
+
+  - name: operation-job
+    doc: From xosd to the worker, in a file.
+    attributes:
+      - { name: kind, type: u32, enum: operation-job-kind, required: true, doc: What to do. }
+      - { name: request, type: binary, max-len: 58720256, required: true, doc: The client's message. }
+      - { name: remote, type: flag, doc: It came over HTTP. }
+      - { name: person, type: binary, max-len: 64, required: true, doc: For the history. }
+      - { name: id, type: u64, required: true, doc: The operation; 0 if the job has no entry. }
+      - { name: attempt, type: u32, required: true, doc: The number of this job for it. }
+
+  - name: operation-result
+    doc: The last message in the output file of a job. A job without one has been killed.
+    attributes:
+      - { name: state, type: u32, enum: operation-state, required: true, doc: A final state. }
+      - { name: status, type: u32, required: true, doc: An exit status of xosctl. }
+      - { name: version, type: u64, required: true, doc: The version of its last change; 0 for none. }
+      - { name: failure, type: binary, max-len: operation-failure-max, required: true, doc: Its first error. }

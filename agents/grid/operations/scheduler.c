@@ -1,0 +1,331 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "scheduler.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include <common/base/assert.h>
+#include <common/base/minmax.h>
+
+/* Each submission requires and changes the version of this entry, so it has seen all earlier ones. */
+#define SERIAL_KIND "lock"
+#define SERIAL_NAME "operations"
+
+/* @blocker: the first operation for which later ones wait. @oldest_ended may be 0. */
+struct view {
+	const struct desired_state *s;
+	uint64_t now_ns;
+	uint64_t now_s;
+	uint32_t entries;
+	uint32_t active;
+	uint64_t blocker;
+	uint64_t oldest_ended;
+};
+
+static struct view view_of(const struct desired_state *s, uint64_t now_ns, uint64_t now_s)
+{
+	struct view v = { .s = s, .now_ns = now_ns, .now_s = now_s };
+
+	operation_for_each(op, s) {
+		v.entries++;
+		v.active += !op.r.ended;
+		if (!v.blocker && operation_excludes(op.r.state))
+			v.blocker = op.id;
+		if (!v.oldest_ended && op.r.ended)
+			v.oldest_ended = op.id;
+	}
+	return v;
+}
+
+static const struct desired_entry *entry_of(const struct desired_state *s, const char *kind,
+					    uint64_t id)
+{
+	char name[OPERATION_NAME_SIZE];
+
+	return desired_find(s, kind, operation_name(id, name));
+}
+
+static struct desired_change touch(const char *kind, const char *name,
+				   const struct desired_entry *seen)
+{
+	return (struct desired_change){ .kind = kind,
+					.name = name,
+					.value = bytes_str("1"),
+					.touch = true,
+					.conditional = true,
+					.expected = seen ? seen->version : 0 };
+}
+
+int scheduler_add(struct scheduler *c, uint64_t nonce, struct bytes person)
+{
+	xassert(nonce);
+	for (int i = 0; i < OPERATIONS_ACTIVE_MAX; i++) {
+		struct operation_task *t = &c->tasks[i];
+
+		if (t->nonce)
+			continue;
+		*t = (struct operation_task){ .nonce = nonce };
+		if (person.len)
+			memcpy(t->person, person.data, min_u64(person.len, sizeof(t->person) - 1));
+		return i;
+	}
+	return -EBUSY;
+}
+
+void scheduler_withdraw(struct scheduler *c, uint32_t task)
+{
+	xassert(c->tasks[task].nonce && !c->tasks[task].id);
+	c->tasks[task].nonce = 0;
+}
+
+void scheduler_job_ended(struct scheduler *c, uint32_t task,
+			 const struct wire_operation_result *result)
+{
+	struct operation_task *t = &c->tasks[task];
+
+	xassert(t->nonce && t->job != TASK_IDLE);
+	t->job = TASK_IDLE;
+	if (!result || !operation_has_ended(result->state))
+		return;
+	t->state = result->state;
+	t->status = result->status;
+	t->version = result->version;
+	if (result->failure.len)
+		memcpy(t->failure, result->failure.data,
+		       min_u64(result->failure.len, sizeof(t->failure) - 1));
+}
+
+static bool is_own(const struct scheduler *c, const struct operation *op)
+{
+	return xos_id_eq(&op->r.node, &c->node);
+}
+
+static bool find_entry(const struct scheduler *c, const struct view *v,
+		       const struct operation_task *t, struct operation *out)
+{
+	for (*out = (struct operation){}; operation_next(v->s, out);) {
+		if (is_own(c, out) && out->r.nonce == t->nonce)
+			return true;
+	}
+	return false;
+}
+
+static enum scheduler_action submit(struct scheduler *c, const struct view *v,
+				    struct operation_task *t)
+{
+	struct operation_update *u = &c->update;
+	const struct operation op = { .id = operation_last_id(v->s) + 1,
+				      .r = { .node = c->node,
+					     .nonce = t->nonce,
+					     .machine = bytes_str(c->machine),
+					     .person = bytes_str(t->person),
+					     .command = bytes_str("apply"),
+					     .submitted = v->now_s } };
+
+	if (v->active >= OPERATIONS_ACTIVE_MAX) {
+		t->nonce = 0;
+		return SCHEDULER_REFUSE;
+	}
+	operation_put(u, &op);
+	u->v[u->n++] =
+		touch(OPERATION_LEASE_KIND, u->name, entry_of(v->s, OPERATION_LEASE_KIND, op.id));
+	u->v[u->n++] =
+		touch(SERIAL_KIND, SERIAL_NAME, desired_find(v->s, SERIAL_KIND, SERIAL_NAME));
+	if (v->entries >= OPERATIONS_KEPT_MAX)
+		u->v[u->n++] = (struct desired_change){ .kind = OPERATION_KIND,
+							.name = operation_name(v->oldest_ended,
+									       c->dropped),
+							.remove = true };
+	t->renewed_ns = v->now_ns;
+	return SCHEDULER_SUBMIT;
+}
+
+static enum scheduler_action stop_job(struct operation_task *t)
+{
+	if (t->job != TASK_RUNNING)
+		return SCHEDULER_WAIT;
+	t->job = TASK_STOPPING;
+	return SCHEDULER_STOP;
+}
+
+static enum scheduler_action end(struct scheduler *c, const struct view *v,
+				 const struct operation *op, uint32_t state, const char *failure)
+{
+	operation_end(&c->update, *op, state, failure, v->now_s);
+	return SCHEDULER_WRITE;
+}
+
+/* The attempt is stored before its job starts, which fences an earlier job. */
+static enum scheduler_action advance_idle(struct scheduler *c, const struct view *v,
+					  struct operation_task *t, struct operation op)
+{
+	if (t->state) {
+		op.r.status = t->status;
+		op.r.version = t->version;
+		return end(c, v, &op, t->state, t->failure);
+	}
+	/* Otherwise a job completes the step that was interrupted, and then sees the request. */
+	if (op.r.cancelling && op.r.abortable)
+		return end(c, v, &op, WIRE_OPERATION_STATE_CANCELLED, "it was cancelled");
+	if (op.r.attempts > t->attempt) {
+		t->attempt = op.r.attempts;
+		t->job = TASK_RUNNING;
+		return SCHEDULER_START;
+	}
+	if (op.r.attempts >= OPERATION_ATTEMPTS_MAX)
+		return end(c, v, &op, WIRE_OPERATION_STATE_FAILED,
+			   "the worker died in each attempt; see the log of xosd");
+	if (op.r.state == WIRE_OPERATION_STATE_QUEUED) {
+		if (v->blocker != op.id)
+			return SCHEDULER_WAIT;
+		op.r.state = WIRE_OPERATION_STATE_RUNNING;
+	}
+	op.r.attempts++;
+	operation_put(&c->update, &op);
+	return SCHEDULER_WRITE;
+}
+
+/* The lease exists only until the operation ends, so its version is the condition. */
+static enum scheduler_action renew(struct scheduler *c, const struct view *v,
+				   struct operation_task *t)
+{
+	struct operation_update *u = &c->update;
+
+	if (v->now_ns - t->renewed_ns < OPERATION_RENEW_NS)
+		return SCHEDULER_WAIT;
+	t->renewed_ns = v->now_ns;
+	u->v[0] = touch(OPERATION_LEASE_KIND, operation_name(t->id, u->name),
+			entry_of(v->s, OPERATION_LEASE_KIND, t->id));
+	u->n = 1;
+	return SCHEDULER_WRITE;
+}
+
+static enum scheduler_action advance(struct scheduler *c, const struct view *v,
+				     struct operation_task *t)
+{
+	enum scheduler_action action = SCHEDULER_WAIT;
+	struct operation op;
+	bool found = find_entry(c, v, t, &op);
+
+	xassert(t->id || (t->job == TASK_IDLE && !t->attempt));
+	xassert(!t->state || t->job == TASK_IDLE);
+	if (!t->id) {
+		t->id = found ? op.id : 0;
+		return found ? SCHEDULER_ACCEPT : submit(c, v, t);
+	}
+	if (!found || op.r.ended) {
+		if (t->job != TASK_IDLE)
+			return stop_job(t);
+		t->nonce = 0;
+		return SCHEDULER_RELEASE;
+	}
+	if (t->job == TASK_IDLE)
+		action = advance_idle(c, v, t, op);
+	else if (op.r.cancelling && op.r.abortable)
+		action = stop_job(t);
+	return action ?: renew(c, v, t);
+}
+
+static bool has_task(const struct scheduler *c, const struct operation *op)
+{
+	for (uint32_t i = 0; i < OPERATIONS_ACTIVE_MAX; i++) {
+		if (c->tasks[i].nonce && c->tasks[i].nonce == op->r.nonce)
+			return true;
+	}
+	return false;
+}
+
+/* Watch the lease of each operation of another node. Return: how many there are. */
+static uint32_t watch_leases(struct scheduler *c, const struct view *v)
+{
+	struct lease_watch now[OPERATIONS_ACTIVE_MAX] = {};
+	uint32_t n = 0;
+
+	operation_for_each(op, v->s) {
+		const struct desired_entry *lease;
+
+		if (op.r.ended || is_own(c, &op) || n == OPERATIONS_ACTIVE_MAX)
+			continue;
+		lease = entry_of(v->s, OPERATION_LEASE_KIND, op.id);
+		now[n] = (struct lease_watch){ op.id, lease ? lease->version : 0, v->now_ns };
+		for (uint32_t i = 0; i < OPERATIONS_ACTIVE_MAX; i++) {
+			if (c->watches[i].id == op.id && c->watches[i].version == now[n].version)
+				now[n] = c->watches[i];
+		}
+		n++;
+	}
+	memcpy(c->watches, now, sizeof(now));
+	return n;
+}
+
+static enum scheduler_action fail_ownerless(struct scheduler *c, const struct view *v,
+					    const struct operation *op, const char *why)
+{
+	char text[WIRE_OPERATION_FAILURE_MAX];
+
+	snprintf(text, sizeof(text), "xosd on %.*s %s; %s", (int)op->r.machine.len,
+		 (const char *)op->r.machine.data, why,
+		 op->r.stored ? "the completed changes stay, so apply the file again" :
+				"nothing was changed");
+	end(c, v, op, WIRE_OPERATION_STATE_FAILED, text);
+	return SCHEDULER_EXPIRE;
+}
+
+static enum scheduler_action expire(struct scheduler *c, const struct view *v, uint32_t watches)
+{
+	struct operation op;
+
+	operation_for_each(own, v->s) {
+		if (!own.r.ended && is_own(c, &own) && !has_task(c, &own))
+			return fail_ownerless(c, v, &own, "no longer has its input");
+	}
+	for (const struct lease_watch *w = c->watches; w < c->watches + watches; w++) {
+		if (v->now_ns - w->since_ns <= OPERATION_LEASE_NS + c->delay_ns ||
+		    !operation_find(v->s, w->id, &op))
+			continue;
+		fail_ownerless(c, v, &op, "has stopped responding");
+		/* The removal of the lease loses against a renewal that this copy lacks. */
+		c->update.v[1].conditional = true;
+		c->update.v[1].expected = w->version;
+		return SCHEDULER_EXPIRE;
+	}
+	return SCHEDULER_WAIT;
+}
+
+struct scheduler_decision scheduler_next(struct scheduler *c, const struct desired_state *s,
+					 uint64_t now_ns, uint64_t now_s)
+{
+	const struct view v = view_of(s, now_ns, now_s);
+	const uint32_t watches = watch_leases(c, &v);
+
+	for (uint32_t i = 0; i < OPERATIONS_ACTIVE_MAX; i++) {
+		enum scheduler_action action = c->tasks[i].nonce ? advance(c, &v, &c->tasks[i]) :
+								   SCHEDULER_WAIT;
+
+		if (action)
+			return (struct scheduler_decision){ action, i };
+	}
+	return (struct scheduler_decision){ .action = expire(c, &v, watches) };
+}
+
+void operations_check(const struct desired_state *s)
+{
+	const struct view v = view_of(s, 0, 0);
+	uint32_t leases = 0;
+
+	xassert(v.active <= OPERATIONS_ACTIVE_MAX && v.entries <= OPERATIONS_KEPT_MAX);
+	desired_for_each(e, s, OPERATION_LEASE_KIND)
+		leases++;
+	xassert(leases == v.active);
+	operation_for_each(op, s) {
+		const struct wire_operation_record *r = &op.r;
+
+		xassert(!r->ended == !operation_has_ended(r->state));
+		xassert(!r->ended == !!entry_of(s, OPERATION_LEASE_KIND, op.id));
+		xassert(r->attempts <= OPERATION_ATTEMPTS_MAX);
+		xassert(r->ended || !r->attempts == (r->state == WIRE_OPERATION_STATE_QUEUED));
+		/* At most one changes the grid, and none has overtaken an earlier one. */
+		xassert(!r->attempts || !v.blocker || op.id <= v.blocker);
+		xassert(!r->stored || r->attempts);
+	}
+}

@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * One attempt to apply a grid file. Each step begins with a transaction that also stores the
+ * operation's entry, so none begins after the operation was cancelled, has expired or has a later attempt.
+ */
+#include "job.h"
+
+#include <inttypes.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <grid/desired/history.h>
+#include <grid/operations/record.h>
+#include <validate/catalog.h>
+
+#include "backup/scheduled.h"
+#include "config/machines.h"
+#include "desired.h"
+#include "failure.h"
+#include "gridfile/inputs.h"
+#include "gridfile/record.h"
+#include "gridfile/submit.h"
+#include "gridfile/vnodes.h"
+#include "identity/deletion.h"
+#include "retry.h"
+
+/* @found is the operation as the attempt began. @result is that of the job. @stopped: no step may begin. */
+struct attempt {
+	const struct wire_operation_job *job;
+	struct wire_operation_submit request;
+	struct operation found;
+	struct plan plan;
+	struct name_list deleted;
+	struct wire_operation_result *result;
+	bool stopped;
+};
+
+/* What the entry gets besides "stored". */
+struct phase {
+	const char *text;
+	bool creating;
+	bool abortable;
+	bool verifying;
+};
+
+static int check_permit(struct attempt *a, struct operation *op)
+{
+	const struct desired_state *s;
+	int status = desired_read_latest(&s) ?: backup_check_restored(s);
+
+	if (status != EXIT_OK)
+		return status;
+	switch (operation_permit(s, a->job->id, a->job->attempt, op)) {
+	case OPERATION_PROCEED:
+		return EXIT_OK;
+	case OPERATION_CANCELLED:
+		a->result->state = WIRE_OPERATION_STATE_CANCELLED;
+		return fail(EXIT_REFUSED, "operation %" PRIu64 " was cancelled", a->job->id);
+	default:
+		return fail(EXIT_REFUSED, "operation %" PRIu64 " has expired", a->job->id);
+	}
+}
+
+/* Commit @u together with the @phase. */
+static int commit(struct attempt *a, struct update *u, struct phase phase, uint64_t *version)
+{
+	struct operation_update *entry = scratch_alloc(sizeof(*entry));
+	struct operation op = {};
+	int status = check_permit(a, &op);
+
+	if (status != EXIT_OK)
+		return status;
+	op.r.phase = bytes_of(phase.text, strnlen(phase.text, WIRE_OPERATION_PHASE_MAX));
+	op.r.creating = phase.creating;
+	op.r.abortable = phase.abortable;
+	op.r.stored |= !phase.verifying;
+	if (phase.verifying) {
+		op.r.state = WIRE_OPERATION_STATE_VERIFYING;
+		op.r.version = a->result->version;
+	}
+	operation_put(entry, &op);
+	*SCRATCH_PUSH(u) = entry->v[0];
+	if (u->n > DESIRED_UPDATE_MAX)
+		return fail(EXIT_REFUSED, PLAN_TOO_LARGE, u->n - 1, DESIRED_UPDATE_MAX - 1);
+	return desired_commit(u, version);
+}
+
+struct phase_change {
+	struct attempt *attempt;
+	struct phase phase;
+};
+
+static int try_enter(void *ctx)
+{
+	const struct phase_change *c = ctx;
+
+	return commit(c->attempt, &(struct update){}, c->phase,
+		      c->phase.verifying ? nullptr : &c->attempt->result->version);
+}
+
+/* This also stores the notes for the history. A conflict can only be a cancellation, which the next try reports. */
+static int enter(struct attempt *a, struct phase phase)
+{
+	const uint64_t before = a->result->version;
+	int status = retry(try_enter, &(struct phase_change){ a, phase });
+
+	if (status != EXIT_OK)
+		a->result->version = before;
+	return status;
+}
+
+static int try_store(void *ctx)
+{
+	struct attempt *a = ctx;
+	const struct changes c = plan_changes(&a->plan, NULL);
+	struct update u = { .v = c.v, .n = c.n, .final = true };
+
+	return users_stage(&a->plan, &u, &a->deleted) ?:
+		       commit(a, &u, (struct phase){ .text = "entries" }, &a->result->version);
+}
+
+static int store(struct attempt *a)
+{
+	const struct changes settings = plan_changes(&a->plan, SETTING_KIND);
+	int status = retry(try_store, a) ?: desired_await(a->result->version);
+
+	status = status ?: users_finish_deletion(&a->deleted, a->result->version);
+	if (status == EXIT_OK && settings.n)
+		status = config_machines_warn(settings.v, settings.n);
+	return status;
+}
+
+static const char *phase_of(const struct step *s)
+{
+	return scratch_printf("%s %s", history_label(s->kind), s->name);
+}
+
+/* The record precedes the step, so that a crash loses no earlier value. A repeat adds no second one. */
+static int begin_step(struct attempt *a, const struct step *s)
+{
+	struct wire_history_change last = history_latest(a->plan.state, s->kind, s->name);
+
+	if (change_differs(s->kind, s->before, last.has_before ? &last.before : NULL) ||
+	    change_differs(s->kind, s->after, last.has_after ? &last.after : NULL))
+		history_note(s->kind, s->name, s->before, s->after);
+	/* The agents complete a change of the replica count, which can take hours. */
+	return enter(a, (struct phase){ .text = phase_of(s),
+					.creating = !s->before,
+					.abortable = !strcmp(s->kind, REPLICAS_KIND) });
+}
+
+/* The history lists this step as done. Correct it by what the grid has now. */
+static void note_outcome(const struct step *s)
+{
+	const struct desired_state *state;
+	struct deployed now;
+
+	failure_options.quiet = true;
+	if (!strcmp(s->kind, REPLICAS_KIND) || desired_read_latest(&state) ||
+	    deployed_read(state, s->name, &now))
+		history_note(s->kind, s->name, s->after, s->before);
+	else
+		history_note(s->kind, s->name, s->after, now.kind ? &now.value : NULL);
+	failure_options.quiet = false;
+}
+
+static int end_step(const struct step *s, int status)
+{
+	if (status != EXIT_OK)
+		note_outcome(s);
+	record_flush();
+	return status;
+}
+
+static int run_step(struct attempt *a, struct step *s)
+{
+	int status = begin_step(a, s);
+
+	/* After a refusal, the note was not stored. */
+	if (status == EXIT_REFUSED) {
+		record_keep(0);
+		a->stopped = true;
+		return status;
+	}
+	status = end_step(s, status ?: step_call(s->run, s));
+	s->tried = true;
+	s->done = status == EXIT_OK;
+	return status;
+}
+
+/* If the previous attempt has made the change of its last step, that may still be undone. */
+static int settle_interrupted(struct attempt *a)
+{
+	const struct wire_operation_record *r = &a->found.r;
+
+	plan_for_each(s, &a->plan) {
+		if (s->changes || !s->settle || !bytes_eq(r->phase, bytes_str(phase_of(s))))
+			continue;
+		step_enter(s);
+		return end_step(s, step_leave(s->settle(s, r->creating)));
+	}
+	return EXIT_OK;
+}
+
+/* A repeated change interrupts a running program again, so that one has to name what it lacks. */
+static bool may_need(const struct step *failed, const struct step *s)
+{
+	return !strcmp(failed->kind, PROGRAM_KIND) && !strcmp(s->kind, PROGRAM_KIND) &&
+	       !s->before &&
+	       (!failed->before ||
+		memmem(failed->after->data, failed->after->len, s->name, strlen(s->name)));
+}
+
+static bool is_pending(const struct step *s)
+{
+	return s->changes && s->run && s->type == STEP_NOTED && !s->done;
+}
+
+/* After a failure, only new programs are started. Return: true if one of these did start. */
+static bool run_pass(struct attempt *a, int *status)
+{
+	const struct step *failed = NULL;
+	bool again = false;
+
+	*failure_first = '\0';
+	plan_for_each(s, &a->plan) {
+		if (a->stopped || !is_pending(s))
+			continue;
+		if (!failed) {
+			*status = run_step(a, s);
+			failed = s->done ? NULL : s;
+		} else if (*status == EXIT_REFUSED && may_need(failed, s)) {
+			if (!print_options.json)
+				fprintf(stderr, "Starting %s first, which %s may need.\n", s->name,
+					failed->name);
+			again |= run_step(a, s) == EXIT_OK;
+		}
+	}
+	return again && !a->stopped;
+}
+
+static int run_steps(struct attempt *a, int status)
+{
+	bool changed = false;
+
+	for (bool again = status == EXIT_OK; again;)
+		again = run_pass(a, &status);
+	plan_for_each(s, &a->plan) {
+		if (!is_pending(s))
+			changed |= s->changes;
+		else if (!s->tried && !print_options.json)
+			fprintf(stderr, "Skipped: %s.\n", phase_of(s));
+	}
+	if (status != EXIT_OK && !print_options.json)
+		fprintf(stderr, "%s%s the file again.\n",
+			changed ? "The other changes are in force. " : "",
+			a->stopped ? "For the rest, apply" : "Correct the cause, and apply");
+	return status;
+}
+
+/* The command has printed the warnings of its own plan. */
+static int plan_quietly(struct attempt *a)
+{
+	struct doc *file = scratch_alloc(sizeof(*file));
+	const struct doc_source source = { a->request.has_path ? scratch_text(a->request.path) :
+								 "document",
+					   a->request.document };
+	int log = dup(STDERR_FILENO), sink = memfd_create("warnings", MFD_CLOEXEC), status;
+
+	dup2(sink, STDERR_FILENO);
+	status = doc_parse(source, file) ?: plan_make(file, a->request.prune, &a->plan);
+	dup2(log, STDERR_FILENO);
+	close(log);
+	close(sink);
+	failure_options.context = NULL;
+	return status ? fail(status, "%s", scratch_text(bytes_str(failure_first))) : EXIT_OK;
+}
+
+static int prepare_steps(const struct plan *p)
+{
+	int status = EXIT_OK;
+
+	plan_for_each(s, p) {
+		if (status == EXIT_OK && s->changes)
+			status = step_call(s->prepare, s);
+	}
+	return status;
+}
+
+/* The entries are stored only once, so a later attempt cannot undo what other commands have changed since. */
+static int change_grid(struct attempt *a)
+{
+	int status;
+
+	if (a->found.r.stored)
+		return run_steps(a, prepare_steps(&a->plan) ?: settle_interrupted(a));
+	if (a->request.has_plan && !bytes_eq(a->request.plan, bytes_str(plan_digest(&a->plan)))) {
+		a->result->state = WIRE_OPERATION_STATE_OUTDATED;
+		snprintf(failure_first, sizeof(failure_first),
+			 "the grid has changed since the plan was made; nothing was changed");
+		return EXIT_REFUSED;
+	}
+	if (!plan_has_changes(&a->plan, false))
+		return EXIT_OK;
+	status = prepare_steps(&a->plan) ?: store(a);
+	return a->result->version ? run_steps(a, status) : status;
+}
+
+static int adopt_request(struct attempt *a, const struct job *job)
+{
+	FILE *log;
+
+	if (wire_operation_submit_decode(job->m.request, &a->request) ||
+	    !inputs_adopt(&a->request, job->uploads, job->uploads_n))
+		return fail(EXIT_REFUSED, "the worker cannot decode the request; restart xosd");
+	if (a->request.timeout_ms)
+		xosctl.timeout_ms = a->request.timeout_ms;
+	print_options.json = a->request.json;
+	record_as(job->m.person, "apply");
+	if (job->uploads_n && !input_open(SUBMIT_LOG, &log))
+		dup2(fileno(log), STDERR_FILENO);
+	return EXIT_OK;
+}
+
+int job_apply(const struct job *job, struct wire_operation_result *result)
+{
+	struct attempt a = { .job = &job->m, .result = result };
+	const struct desired_state *s;
+	int status = adopt_request(&a, job) ?: desired_read_latest(&s);
+
+	if (status != EXIT_OK)
+		return status;
+	if (operation_permit(s, job->m.id, job->m.attempt, &a.found) == OPERATION_LOST)
+		return fail(EXIT_REFUSED, "operation %" PRIu64 " has expired", job->m.id);
+	result->version = a.found.r.version ?: a.found.r.stored ? a.found.version : 0;
+	status = plan_quietly(&a);
+	if (status == EXIT_OK && a.found.r.state == WIRE_OPERATION_STATE_RUNNING)
+		status = change_grid(&a) ?:
+					   enter(&a, (struct phase){ .text = "",
+								     .abortable = true,
+								     .verifying = true });
+	return status ?: plan_await(&a.plan, a.request.nowait);
+}
