@@ -34,6 +34,8 @@ definitions:
     entries:
       - name: apply
         doc: An attempt of an operation-submit.
+      - name: query
+        doc: The response to a grid-export, grid-diff or grid-history.
   - name: operation-uploads-max
     type: const
     value: 240
@@ -79,6 +81,20 @@ attribute-sets:
       - { name: name, type: binary, max-len: 8192, required: true, doc: The reference in its stored form. }
       - { name: digest, type: binary, max-len: 255, required: true, doc: Of its manifest. }
       - { name: config, type: nest, nested-attributes: prog-image, required: true, doc: Its configuration. }
+  - name: grid-option
+    doc: An option that changes, in the words of the grid file.
+    attributes:
+      - { name: option, type: binary, max-len: 4194304, required: true, doc: Its name. }
+      - { name: before, type: binary, max-len: 4194304, doc: Its previous value. }
+      - { name: after, type: binary, max-len: 4194304, doc: Its new value. }
+  - name: grid-change
+    doc: A change of one thing. It has no value of a secret.
+    attributes:
+      - { name: action, type: string, max-len: 15, required: true, doc: "added, changed or removed." }
+      - { name: kind, type: string, max-len: 31, required: true, doc: What it is. }
+      - { name: name, type: binary, max-len: 4096, required: true, doc: Its name. }
+      - { name: effect, type: binary, max-len: 4096, doc: What clients notice. }
+      - { name: options, type: nest, nested-attributes: grid-option, multi-attr: true, max-count: 65535, doc: Those that change. }
 
 messages:
   - name: operation-upload
@@ -153,3 +169,51 @@ messages:
       - { name: status, type: u32, required: true, doc: An exit status of xosctl. }
       - { name: version, type: u64, required: true, doc: The version of its last change; 0 for none. }
       - { name: failure, type: binary, max-len: operation-failure-max, required: true, doc: Its first error. }
+
+  - name: grid-export
+    doc: The response is a grid-document; for administrators.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: version, type: u64, doc: An earlier version. }
+
+  - name: grid-document
+    doc: The grid as a file.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: document, type: binary, max-len: 33554432, required: true, doc: YAML. }
+      - { name: warnings, type: binary, max-len: 65536, doc: Lines of text. }
+
+  - name: grid-diff
+    doc: Compare a grid file with the grid; for administrators. The response is a grid-plan.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: document, type: binary, max-len: 4194304, required: true, doc: The grid file. }
+      - { name: prune, type: flag, doc: Remove what it lacks. }
+      - { name: files, type: nest, nested-attributes: operation-file, multi-attr: true, max-count: 4096, doc: The certificates and keys that it names. }
+
+  - name: grid-plan
+    doc: What an operation-submit would change.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: changed, type: flag, doc: There are changes. }
+      - { name: plan, type: string, max-len: 64, required: true, doc: Their digest. }
+      - { name: changes, type: nest, nested-attributes: grid-change, multi-attr: true, max-count: 8192, doc: In their order. }
+      - { name: kept, type: string, max-len: 255, multi-attr: true, max-count: 65535, doc: The virtual nodes that are not pruned. }
+      - { name: warnings, type: binary, max-len: 65536, doc: Lines of text. }
+
+  - name: grid-history
+    doc: The response has a grid-version for each record of the history, the oldest first; for administrators.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: last, type: u32, doc: Only this many of the latest. }
+
+  - name: grid-version
+    doc: One record of the history.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: version, type: u64, required: true, doc: The version that its changes made. }
+      - { name: time, type: u64, required: true, doc: Seconds since 1970. }
+      - { name: person, type: binary, max-len: 64, required: true, doc: Who made them; empty for an agent. }
+      - { name: machine, type: string, max-len: 63, required: true, doc: Where. }
+      - { name: command, type: binary, max-len: 64, required: true, doc: The first words of the command. }
+      - { name: changes, type: nest, nested-attributes: grid-change, multi-attr: true, max-count: 16384, doc: What it changed. }

@@ -183,7 +183,8 @@ static struct api_config api_config_of(const struct clients *x)
 
 	return (struct api_config){ .requests = x->requests,
 				    .plain = config->http_plain_api || open_redis,
-				    .quota = quota_of(config) };
+				    .quota = quota_of(config),
+				    .appliers = &config->http_apply };
 }
 
 static int move_http(void *ctx, bool tls, const struct xos_addr *addr, char *reason)

@@ -49,6 +49,11 @@ static const char *check_policy(const char *value)
 	return "must be noeviction, volatile-ttl, or allkeys- or volatile- followed by lru, lfu or random";
 }
 
+static const char *check_certificate_name(const char *value)
+{
+	return cert_name_good(value) ? NULL : "not the name of a certificate";
+}
+
 static const char *check_acme_directory(const char *value)
 {
 	bool good = !strncmp(value, "https://", 8) && value[8] && !strpbrk(value, " \t");
@@ -196,6 +201,9 @@ const struct config_option xosd_options[] = {
 	  "change the defaults of tls-listen and tls-port to :: and 9443; xosctl init and join set it"),
 	LIVE("http", "plain-api", CONFIG_BOOL, http_plain_api, "no", 0, 0, NULL,
 	     "let every local user use the HTTP API without TLS, as the user default; implied if the Redis port has no password"),
+	LIVE("http", "apply", CONFIG_LIST, http_apply, NULL, 1, 0, check_certificate_name,
+	     "name of an admin certificate that may apply grid files over HTTPS, and so run programs on the"
+	     " machines; may be given several times"),
 	CONF_TLS_OPTIONS,
 	LIVE("tls", "name", CONFIG_LIST, tls_names, NULL, 1, 0, tls_name_check,
 	     "further host name or address by which clients reach this machine, for the certificate that an"

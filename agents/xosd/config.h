@@ -48,6 +48,7 @@
  * @user_bytes: of its requests and replies a second; 0: no limit
  * @http_console: HTTPS is on by default
  * @http_plain_api: serve the whole API on that port
+ * @http_apply: the administrators who may apply grid files over HTTPS
  * @tls_names: further names for the server certificate
  * @dns_listen: address for DNS; empty: none
  * @dns_port: port for it
@@ -129,6 +130,7 @@ struct xosd_config {
 	uint64_t user_bytes;
 	bool http_console;
 	bool http_plain_api;
+	struct config_list http_apply;
 	struct config_list tls_names;
 	char dns_listen[CONFIG_TEXT_MAX];
 	uint64_t dns_port;

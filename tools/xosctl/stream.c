@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -296,6 +297,16 @@ int stream_temp_file(FILE **out)
 {
 	*out = stream_unnamed_file(stream_temp_dir());
 	return *out ? EXIT_OK : stream_temp_failed(errno);
+}
+
+int stream_memory_file(FILE **out)
+{
+	int fd = memfd_create("xosctl", MFD_CLOEXEC);
+
+	*out = fd < 0 ? NULL : fdopen(fd, "w+");
+	if (fd >= 0 && !*out)
+		close(fd);
+	return *out ? EXIT_OK : fail(EXIT_REFUSED, "cannot create a file in memory: %m");
 }
 
 static int spool(FILE *from, const char *name, FILE **out)

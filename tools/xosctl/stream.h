@@ -66,6 +66,9 @@ const char *stream_temp_dir(void);
 /* Create a file without a name in stream_temp_dir(). */
 int stream_temp_file(FILE **out);
 
+/* The same in memory, for a few megabytes. */
+int stream_memory_file(FILE **out);
+
 /* Report the errno @err of such a file. The message begins with this text. */
 #define STREAM_TEMP_UNWRITABLE "cannot write a temporary file"
 int stream_temp_failed(int err);

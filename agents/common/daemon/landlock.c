@@ -49,7 +49,7 @@ static int make_ruleset(void)
 	return ruleset_create(&attr, sizeof(attr), 0);
 }
 
-static int allow(int ruleset, const char *path)
+static int allow(int ruleset, const char *path, uint64_t more)
 {
 	struct landlock_path_beneath_attr rule = { .parent_fd = open(path, O_PATH | O_CLOEXEC) };
 	struct stat st;
@@ -57,7 +57,7 @@ static int allow(int ruleset, const char *path)
 
 	if (rule.parent_fd < 0)
 		return errno == ENOENT ? 0 : -errno;
-	rule.allowed_access = LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_READ_FILE;
+	rule.allowed_access = LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_READ_FILE | more;
 	if (!fstat(rule.parent_fd, &st) && S_ISDIR(st.st_mode))
 		rule.allowed_access |= LANDLOCK_ACCESS_FS_READ_DIR;
 	if (syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0))
@@ -66,22 +66,30 @@ static int allow(int ruleset, const char *path)
 	return err;
 }
 
-int landlock_read_only(const char *const *paths, char *reason)
+int landlock_restrict(const char *const *paths, const char *writable, char *reason)
 {
 	int ruleset = make_ruleset(), err = 0;
+	const char *path = writable;
 
 	if (ruleset < 0) {
 		snprintf(reason, LANDLOCK_REASON_MAX, "this kernel has no Landlock");
 		return -EOPNOTSUPP;
 	}
+	if (writable)
+		err = allow(ruleset, writable, LANDLOCK_ACCESS_FS_WRITE_FILE);
 	for (; *paths && !err; paths++)
-		err = allow(ruleset, *paths);
+		err = allow(ruleset, path = *paths, 0);
 	if (err)
-		snprintf(reason, LANDLOCK_REASON_MAX, "%.128s: %s", paths[-1], strerror(-err));
+		snprintf(reason, LANDLOCK_REASON_MAX, "%.128s: %s", path, strerror(-err));
 	if (!err && syscall(SYS_landlock_restrict_self, ruleset, 0)) {
 		err = -errno;
 		snprintf(reason, LANDLOCK_REASON_MAX, "Landlock: %s", strerror(-err));
 	}
 	close(ruleset);
 	return err;
+}
+
+int landlock_read_only(const char *const *paths, char *reason)
+{
+	return landlock_restrict(paths, NULL, reason);
 }

@@ -21,4 +21,7 @@
  */
 int landlock_read_only(const char *const *paths, char *reason);
 
+/* The same, and the file @writable, unless it is NULL, can also be written. */
+int landlock_restrict(const char *const *paths, const char *writable, char *reason);
+
 #endif

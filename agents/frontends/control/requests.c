@@ -88,6 +88,9 @@
 	    .audit = "apply a grid file")                                                          \
 	ROW(operation_cancel, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_operation_cancel,           \
 	    .audit = "cancel an operation")                                                        \
+	RAW(grid_export, ALLOW_ADMINS, QUEUE_NONE, handle_grid_query)                              \
+	RAW(grid_diff, ALLOW_ADMINS, QUEUE_NONE, handle_grid_query)                                \
+	RAW(grid_history, ALLOW_ADMINS, QUEUE_NONE, handle_grid_query)                             \
 	ROW(ctl_attr_set, ALLOW_BY_HANDLER, QUEUE_NONE, handle_attr_set)                           \
 	ROW(ctl_ring_leave, ALLOW_BY_HANDLER, QUEUE_NONE, handle_ring_leave)                       \
 	ROW(ctl_ring_adopt, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_ring_adopt,                   \

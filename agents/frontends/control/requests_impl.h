@@ -302,6 +302,7 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 void handle_dir_spaces_show(struct requests *all, struct control_client *client,
 			    const struct wire_dctl_spaces_show *m);
 void handle_dir_spaces_set(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_grid_query(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_operation_submit(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_operation_show(struct requests *all, struct control_client *client,
 			   const struct wire_operation_show *m);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Requests about operations. */
+/* Requests about operations, and the queries that the worker answers. */
 #include "requests_impl.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
+#include <common/base/minmax.h>
+#include <common/base/textfile.h>
 #include <common/env/level.h>
 #include <grid/roster/level.h>
 
@@ -24,6 +26,13 @@ struct cancel_request {
 	struct operation_update update;
 	uint64_t id;
 };
+
+struct query_request {
+	struct request req;
+	struct worker_job job;
+};
+
+static const char no_worker[] = WORKER_PROGRAM " does not run on this machine; see the log of xosd";
 
 static const struct desired_state *state_of(const struct requests *all)
 {
@@ -62,10 +71,10 @@ void handle_operation_submit(struct requests *all, struct control_client *client
 		control_undecoded(client, msg);
 		return;
 	}
-	job.person = m.person;
+	job.remote = control_client_local(client);
+	job.person = job.remote ? bytes_str(control_client_user(client)->name) : m.person;
 	if (!all->operations->worker->spawned)
-		control_done(client, m.seq, -ENOEXEC,
-			     WORKER_PROGRAM " does not run on this machine; see the log of xosd");
+		control_done(client, m.seq, -EAGAIN, no_worker);
 	else if (!refuse_before_upgrade(all, client, m.seq))
 		operations_submit(all->operations, client, m.seq, job, m.uploads.n);
 }
@@ -173,4 +182,78 @@ void handle_operation_cancel(struct requests *all, struct control_client *client
 	r->id = m->id;
 	r->job = (struct desired_job){ .done = cancel_step, .ctx = r };
 	desired_sync_submit(all->hub->sync, &r->job);
+}
+
+static void stop_query(struct request *req)
+{
+	worker_job_abandon(&((struct query_request *)req)->job);
+	req->all->operations->queries--;
+}
+
+/* For the exit statuses of xosctl. */
+static int query_error(uint32_t status)
+{
+	static const int errors[] = { 0, -EINVAL, -ECANCELED, -EHOSTUNREACH, -ETIMEDOUT };
+
+	return status < sizeof(errors) / sizeof(*errors) ? errors[status] : -EIO;
+}
+
+/* A ctl-done must be UTF-8, and an error can quote any bytes of the document. */
+static void copy_text(struct bytes from, char to[static CONTROL_TEXT_MAX])
+{
+	const size_t n = min_u64(from.len, CONTROL_TEXT_MAX - 1);
+	const bool valid = utf8_valid(bytes_of(from.data, n));
+
+	for (size_t i = 0; i < n; i++)
+		to[i] = (char)(valid || from.data[i] < 0x80 ? from.data[i] : '?');
+	to[n] = '\0';
+}
+
+static void query_ended(void *ctx, const struct wire_operation_result *result, struct bytes items)
+{
+	struct request *req = ctx;
+	char text[CONTROL_TEXT_MAX];
+	size_t len;
+
+	stop_query(req);
+	if (!result) {
+		request_end(req, -EAGAIN, "the job of " WORKER_PROGRAM " has died; try again");
+		return;
+	}
+	control_large_answer(req->client);
+	for (; !result->status && !wire_local_frame_len(items, &len);
+	     items = bytes_of(items.data + len, items.len - len))
+		control_send(req->client, bytes_of(items.data, len));
+	copy_text(result->failure, text);
+	request_end(req, query_error(result->status), result->status ? text : nullptr);
+}
+
+/* A response can be longer than a packet, so this is only for the HTTP API. xosctl makes its own. */
+void handle_grid_query(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	const struct wire_operation_job job = { .kind = WIRE_OPERATION_JOB_KIND_QUERY,
+						.request = msg,
+						.remote = true };
+	struct operations *o = all->operations;
+	const uint32_t seq = control_number(msg);
+	struct query_request *r;
+
+	if (!control_client_local(client)) {
+		dispatch_unsupported(&all->dispatcher, client, msg);
+		return;
+	}
+	if (o->queries == GRID_QUERIES_MAX) {
+		o->count.queries_refused++;
+		control_done(client, seq, -EBUSY, "%d such requests are running; try again",
+			     GRID_QUERIES_MAX);
+		return;
+	}
+	r = request_start(all, client, seq, sizeof(*r), stop_query);
+	if (!r)
+		return;
+	r->job = (struct worker_job){ .done = query_ended, .ctx = r };
+	if (worker_job_start(o->worker, &r->job, &job, nullptr, 0))
+		request_end(&r->req, -EAGAIN, no_worker);
+	else
+		o->queries++;
 }

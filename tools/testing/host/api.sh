@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 11
+plan 13
 
 grid_built
 
@@ -17,6 +17,7 @@ vo() { "$XOS_BIN/xosctl" vo "$@" dir "$g/vo" passphrase-fd 3 3<"$g/vo.passphrase
 vo issue client alice out "$XOS_TMP/alice"
 vo issue client carol out "$XOS_TMP/carol"
 vo issue admin root out "$XOS_TMP/root"
+vo issue admin pipeline out "$XOS_TMP/pipeline"
 for rule in "write a/" "read shared/" "write claim/a-" "publish a-" "subscribe a-" "items=5 a/few/"; do
 	read -ra words <<<"$rule"
 	wait_until 30 ctl 0 acl add alice "${words[@]}"
@@ -41,6 +42,9 @@ part permissions "a user's permissions apply to every operation"
 part internal_keys "the keys of the directory, of topics and of Redis objects are out of reach"
 part browsers "pages of other origins are refused"
 part bad_input "bad requests get an error that names the mistake"
+part nobody_applies "no certificate may apply a grid file at first"
+ctl 0 config set http.apply pipeline,alice,default
+part grid_file "an administrator who is named there can, but reads no file of the machine"
 part description "the OpenAPI description matches the server"
 
 # Without an open Redis port, local users have no more access than they had.

@@ -336,7 +336,7 @@ int backup_schedule_encode(struct args *words, const struct desired_state *state
 	struct wire_backup_schedule old, s = { .every_s = 86400,
 					       .keep = 7,
 					       .copies = 2,
-					       .directory = bytes_str("/var/backups/xos"),
+					       .directory = bytes_str(BACKUP_DIRECTORY),
 					       .where = bytes_str("") };
 	bool exists = backups_schedule(state, &old);
 	char recipients[AGE_RECIPIENTS_SIZE] = "";

@@ -12,6 +12,7 @@
 #include "backup.h"
 #include "xosctl.h"
 
+#define BACKUP_DIRECTORY    "/var/backups/xos"
 #define BACKUP_COPIES_MAX   16
 #define BACKUP_SCHEDULE_MAX (12 * 1024)
 #define BACKUP_SCHEDULE_USAGE                                      \

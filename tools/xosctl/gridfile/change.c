@@ -122,33 +122,68 @@ static void print_value(const char *kind, const char *key, const char *value)
 		print_bytes(PRINT_ANY, key, "%s", bytes_str(value));
 }
 
-static void print_option(void *ctx, const char *words, const char *before, const char *after,
-			 bool both)
-{
-	const char *const *kind = ctx;
+struct option_list {
+	struct wire_grid_option *v;
+	uint32_t n;
+};
 
-	print_break();
-	print_open_object(NULL);
-	print_bytes(PRINT_ANY, "option", "%s: ", bytes_str(words));
-	if (before)
-		print_value(*kind, "before", before);
-	if (both)
-		print_text("%s -> %s", before ? "" : "(not set)", after ? "" : "(not set)");
-	if (after)
-		print_value(*kind, "after", after);
-	print_close_object();
+static void list_option(void *ctx, const char *words, const char *before, const char *after,
+			bool both)
+{
+	struct option_list *list = ctx;
+
+	*SCRATCH_PUSH(list) = (struct wire_grid_option){ .option = bytes_str(words),
+							 .before = bytes_str(before ?: ""),
+							 .has_before = before,
+							 .after = bytes_str(after ?: ""),
+							 .has_after = after };
 }
 
-void change_print_effect(const char *kind, const char *name, const struct bytes *before,
-			 const struct bytes *after, const char *effect)
+void change_list_add(struct change_list *list, const char *kind, const char *name,
+		     const struct bytes *before, const struct bytes *after, const char *effect)
 {
 	struct fields was = { .n = 0 }, is = { .n = 0 };
+	struct option_list options = {};
 
 	if (before)
 		change_describe(kind, *before, &was);
 	if (after)
 		change_describe(kind, *after, &is);
 	if (!strcmp(kind, DESIRED_CREDENTIAL) && !was.n && !is.n)
+		return;
+	visit_changed(&was, &is, before && after, list_option, &options);
+	*SCRATCH_PUSH(list) = (struct wire_grid_change){
+		.action = bytes_str(history_verb(before, after)),
+		.kind = bytes_str(history_label(kind)),
+		.name = bytes_str(name),
+		.effect = bytes_str(effect ?: ""),
+		.has_effect = effect,
+		.options = { .v = options.v, .n = options.n },
+	};
+}
+
+static void print_option(const char *kind, const struct wire_grid_option *o, bool both)
+{
+	print_break();
+	print_open_object(NULL);
+	print_bytes(PRINT_ANY, "option", "%s: ", o->option);
+	if (o->has_before)
+		print_value(kind, "before", scratch_text(o->before));
+	if (both)
+		print_text("%s -> %s", o->has_before ? "" : "(not set)",
+			   o->has_after ? "" : "(not set)");
+	if (o->has_after)
+		print_value(kind, "after", scratch_text(o->after));
+	print_close_object();
+}
+
+void change_print_effect(const char *kind, const char *name, const struct bytes *before,
+			 const struct bytes *after, const char *effect)
+{
+	struct change_list one = {};
+
+	change_list_add(&one, kind, name, before, after, effect);
+	if (!one.n)
 		return;
 	print_open_object(NULL);
 	print_string(PRINT_JSON, "action", NULL, history_verb(before, after));
@@ -158,7 +193,8 @@ void change_print_effect(const char *kind, const char *name, const struct bytes 
 	if (effect)
 		print_color_string(PRINT_ANY, COLOR_WARN, "effect", " (%s)", effect);
 	print_open_array("options");
-	visit_changed(&was, &is, before && after, print_option, &kind);
+	for (uint32_t i = 0; i < one.v->options.n; i++)
+		print_option(kind, &one.v->options.v[i], before && after);
 	print_close_array();
 	print_close_object();
 	print_nl();

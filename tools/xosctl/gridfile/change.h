@@ -3,6 +3,8 @@
 #ifndef _XOS_XOSCTL_GRIDFILE_CHANGE_H
 #define _XOS_XOSCTL_GRIDFILE_CHANGE_H
 
+#include <common/wire/generated/operation.h>
+
 #include "words.h"
 
 /* Kinds for what is stored outside the desired state. They occur only in plans and in the history. */
@@ -20,6 +22,15 @@ bool change_differs(const char *kind, const struct bytes *before, const struct b
 /* Return: one line with @name and the options that change, in scratch memory. */
 const char *change_text(const char *kind, const char *name, const struct bytes *before,
 			struct bytes after);
+/* In scratch memory. */
+struct change_list {
+	struct wire_grid_change *v;
+	uint32_t n;
+};
+
+/* Append a change, unless it is not to be shown. @effect may be NULL. */
+void change_list_add(struct change_list *list, const char *kind, const char *name,
+		     const struct bytes *before, const struct bytes *after, const char *effect);
 /* Print lines of text, or one JSON object. @effect may be NULL. */
 void change_print_effect(const char *kind, const char *name, const struct bytes *before,
 			 const struct bytes *after, const char *effect);

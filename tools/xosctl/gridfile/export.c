@@ -112,16 +112,13 @@ static int put_external(struct overlay *o, const struct desired_state *s)
 	return EXIT_OK;
 }
 
-static int export_file(struct args *args)
+int export_print(bool earlier, uint64_t version)
 {
-	bool earlier = args_match(args, "version");
 	struct doc root = { .type = DOC_MAP };
 	struct overlay o = { .changes.n = 0 };
 	const struct desired_state *state;
-	unsigned long version = 0;
-	int status = earlier ? args_uint(args, "version", LONG_MAX, &version) : EXIT_OK;
+	int status = revoke_read_latest(&state);
 
-	status = status ?: args_end(args) ?: revoke_read_latest(&state);
 	if (status == EXIT_OK && earlier)
 		status = put_earlier(&o, state, version);
 	status = status ?: put_external(&o, state) ?: changes_preview(state, o.changes, &state);
@@ -136,14 +133,23 @@ static int export_file(struct args *args)
 			*SCRATCH_PUSH(&root) = t;
 	}
 	if (earlier)
-		print_text(
-			"# Version %lu. Apply it with \"prune\" to also remove what was added later.\n",
-			version);
+		print_text("# Version %" PRIu64
+			   ". Apply it with \"prune\" to also remove what was added later.\n",
+			   version);
 	doc_print(&root);
 	if (o.partial)
 		return fail(EXIT_REFUSED,
 			    "the export lacks the virtual nodes that are named above");
 	return EXIT_OK;
+}
+
+static int export_file(struct args *args)
+{
+	bool earlier = args_match(args, "version");
+	unsigned long version = 0;
+	int status = earlier ? args_uint(args, "version", LONG_MAX, &version) : EXIT_OK;
+
+	return status ?: args_end(args) ?: export_print(earlier, version);
 }
 
 static const struct command export_commands[] = {

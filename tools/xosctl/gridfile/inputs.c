@@ -24,12 +24,13 @@ static void adopt_list(const struct wire_operation_file_list *from, struct input
 		*SCRATCH_PUSH(to) = f;
 }
 
-bool inputs_adopt(const struct wire_operation_submit *m, const int *fds, uint32_t n)
+bool inputs_adopt(const struct wire_operation_submit *m, bool remote, const int *fds, uint32_t n)
 {
 	struct bytes name;
 
 	inputs_reset(INPUTS_SUBMITTED);
-	if (m->uploads.n != n)
+	inputs.remote = remote;
+	if (m->uploads.n != n || (remote && m->resolved.n))
 		return false;
 	adopt_list(&m->files, &inputs.files);
 	adopt_list(&m->resolved, &inputs.resolved);

@@ -26,6 +26,7 @@ struct upload {
 /**
  * struct inputs - as in an operation-submit; the lists are in scratch memory
  * @mode: where they come from
+ * @remote: the grid file came over HTTP, so it has only @files
  * @files: certificates and keys, by path
  * @resolved: by input_name(): the hashed name of a service's file, a program's operation-image, or
  *	the identities of the certificates that the authority has issued to a deleted user
@@ -33,6 +34,7 @@ struct upload {
  */
 struct inputs {
 	enum inputs_mode mode;
+	bool remote;
 	struct input_list files;
 	struct input_list resolved;
 	struct {
@@ -51,7 +53,8 @@ static inline bool inputs_submitted(void)
 /* Close the uploads, empty the lists, and set the mode. */
 void inputs_reset(enum inputs_mode mode);
 /* In the worker. Borrows @m, and takes @fds. Return: false if they are not those that @m names. */
-[[nodiscard]] bool inputs_adopt(const struct wire_operation_submit *m, const int *fds, uint32_t n);
+[[nodiscard]] bool inputs_adopt(const struct wire_operation_submit *m, bool remote, const int *fds,
+				uint32_t n);
 
 const char *input_name(const char *what, const char *vnode);
 /* Copies both, if the mode is INPUTS_RECORDED. */

@@ -221,6 +221,17 @@ int step_call(int (*fn)(const struct step *s), const struct step *s)
 	return step_leave(fn(s));
 }
 
+int plan_prepare(const struct plan *p)
+{
+	int status = EXIT_OK;
+
+	plan_for_each(s, p) {
+		if (status == EXIT_OK && s->changes)
+			status = step_call(s->prepare, s);
+	}
+	return status;
+}
+
 int plan_await(const struct plan *p, bool nowait)
 {
 	int status = EXIT_OK;

@@ -97,10 +97,15 @@ extern const struct section section_settings, section_users, section_acl, sectio
 	section_sites, section_services, section_programs, section_backup;
 
 int plan_make(const struct doc *file, bool prune, struct plan *out);
+/* export.c: print the file for the grid as it is or, with @earlier, as it was in @version. */
+int export_print(bool earlier, uint64_t version);
+
 /* With @removals, only those count. */
 bool plan_has_changes(const struct plan *p, bool removals);
 /* A text that identifies the changes, with their old and new values. */
 const char *plan_digest(const struct plan *p);
+/* In the worker: take the uploads that the changes need. */
+int plan_prepare(const struct plan *p);
 /* Wait until everything in the file runs; with @nowait, but for the vips. */
 int plan_await(const struct plan *p, bool nowait);
 /* Until step_leave(), errors name @s, and results are not printed. */

@@ -8,6 +8,7 @@
 
 #include "config/machines.h"
 #include "config/replicas.h"
+#include "inputs.h"
 #include "usage.h"
 #include "validated.h"
 
@@ -151,6 +152,22 @@ static int add_words(const struct doc *t, struct args *words)
 	return (value == USAGE_MANY ? doc_joined : doc_text)(t, &words->argv[words->argc++]);
 }
 
+/* The worker runs the command, and reads and deletes files in the directory. */
+static int check_remote_schedule(const struct desired_state *state, struct bytes value)
+{
+	struct wire_backup_schedule is, was;
+
+	if (!backups_schedule(state, &was))
+		was = (struct wire_backup_schedule){ .directory = bytes_str(BACKUP_DIRECTORY) };
+	if (!wire_set_decode(&wire_backup_schedule_set, value, &is) &&
+	    bytes_eq(is.directory, was.directory) &&
+	    (!is.upload.len || bytes_eq(is.upload, was.upload)))
+		return EXIT_OK;
+	return fail(
+		EXIT_REFUSED,
+		"'dir' and 'upload' cannot be set over HTTP; run \"xosctl backup schedule\" on a machine");
+}
+
 static int plan_backup(struct plan *p, const struct doc *t)
 {
 	struct args words = { .argv = scratch_alloc(2 * sizeof(char *) * t->n) };
@@ -175,6 +192,8 @@ static int plan_backup(struct plan *p, const struct doc *t)
 	doc_blame(t);
 	status = status ?: backup_schedule_encode(&words, p->state, true, &b);
 	value = buf_bytes(&b);
+	if (status == EXIT_OK && inputs.remote)
+		status = check_remote_schedule(p->state, value);
 	if (status == EXIT_OK)
 		plan_store(p, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME, &value)->local =
 			seal_authority;

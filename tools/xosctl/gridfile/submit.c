@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 #include <signal.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <common/env/level.h>
@@ -152,12 +151,12 @@ static int status_of(const struct wire_operation_item *m)
 
 int submit_and_wait(struct wire_operation_submit m, struct wire_operation_item *out)
 {
-	FILE *log = fdopen(memfd_create(SUBMIT_LOG, MFD_CLOEXEC), "r");
 	struct wire_operation_item item = {};
-	int status;
+	FILE *log;
+	int status = stream_memory_file(&log);
 
-	if (!log)
-		return fail(EXIT_REFUSED, "cannot create a file in memory: %m");
+	if (status != EXIT_OK)
+		return status;
 	status = input_upload(SUBMIT_LOG, log) ?: submit(&m, &item);
 	/* The temporary files are freed when the operation ends, even if this command is suspended. */
 	inputs_reset(INPUTS_LOCAL);

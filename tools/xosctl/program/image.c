@@ -282,8 +282,7 @@ static int add_empty_directory(FILE *image)
 
 	if (TOOL("sh", "-c", script, path_of(image), LOOP_DATA_DIR))
 		return fail(EXIT_REFUSED,
-			    "debugfs cannot write the volume; check the free space in %s",
-			    stream_temp_dir());
+			    "debugfs cannot prepare the volume; it is in the package e2fsprogs");
 	return EXIT_OK;
 }
 

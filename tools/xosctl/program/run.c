@@ -437,7 +437,7 @@ int program_run(struct remote *r, struct definition *d)
 	int status = definition_encode(d, &checked) ?: vnode_open_patient(&agent);
 
 	if (status == EXIT_OK && !d->volume)
-		status = stream_temp_file(&made);
+		status = d->from ? stream_temp_file(&made) : stream_memory_file(&made);
 	if (made && d->spec.data.len)
 		status = image_create(made, d->size, d->from, &d->spec);
 	if (status == EXIT_OK) {

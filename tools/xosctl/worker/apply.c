@@ -6,7 +6,6 @@
 #include "job.h"
 
 #include <inttypes.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <grid/desired/history.h>
@@ -23,6 +22,7 @@
 #include "gridfile/vnodes.h"
 #include "identity/deletion.h"
 #include "retry.h"
+#include "stream.h"
 
 /* @found is the operation as the attempt began. @result is that of the job. @stopped: no step may begin. */
 struct attempt {
@@ -261,30 +261,14 @@ static int run_steps(struct attempt *a, int status)
 /* The command has printed the warnings of its own plan. */
 static int plan_quietly(struct attempt *a)
 {
-	struct doc *file = scratch_alloc(sizeof(*file));
-	const struct doc_source source = { a->request.has_path ? scratch_text(a->request.path) :
-								 "document",
-					   a->request.document };
-	int log = dup(STDERR_FILENO), sink = memfd_create("warnings", MFD_CLOEXEC), status;
+	struct capture warnings;
+	int status = capture_begin(&warnings, stderr);
 
-	dup2(sink, STDERR_FILENO);
-	status = doc_parse(source, file) ?: plan_make(file, a->request.prune, &a->plan);
-	dup2(log, STDERR_FILENO);
-	close(log);
-	close(sink);
-	failure_options.context = NULL;
+	if (status != EXIT_OK)
+		return status;
+	status = job_plan(&a->request, &a->plan);
+	capture_end(&warnings);
 	return status ? fail(status, "%s", scratch_text(bytes_str(failure_first))) : EXIT_OK;
-}
-
-static int prepare_steps(const struct plan *p)
-{
-	int status = EXIT_OK;
-
-	plan_for_each(s, p) {
-		if (status == EXIT_OK && s->changes)
-			status = step_call(s->prepare, s);
-	}
-	return status;
 }
 
 /* The entries are stored only once, so a later attempt cannot undo what other commands have changed since. */
@@ -293,7 +277,7 @@ static int change_grid(struct attempt *a)
 	int status;
 
 	if (a->found.r.stored)
-		return run_steps(a, prepare_steps(&a->plan) ?: settle_interrupted(a));
+		return run_steps(a, plan_prepare(&a->plan) ?: settle_interrupted(a));
 	if (a->request.has_plan && !bytes_eq(a->request.plan, bytes_str(plan_digest(&a->plan)))) {
 		a->result->state = WIRE_OPERATION_STATE_OUTDATED;
 		snprintf(failure_first, sizeof(failure_first),
@@ -302,24 +286,27 @@ static int change_grid(struct attempt *a)
 	}
 	if (!plan_has_changes(&a->plan, false))
 		return EXIT_OK;
-	status = prepare_steps(&a->plan) ?: store(a);
+	status = plan_prepare(&a->plan) ?: store(a);
 	return a->result->version ? run_steps(a, status) : status;
 }
 
 static int adopt_request(struct attempt *a, const struct job *job)
 {
 	FILE *log;
+	int status;
 
 	if (wire_operation_submit_decode(job->m.request, &a->request) ||
-	    !inputs_adopt(&a->request, job->uploads, job->uploads_n))
+	    !inputs_adopt(&a->request, job->m.remote, job->uploads, job->uploads_n))
 		return fail(EXIT_REFUSED, "the worker cannot decode the request; restart xosd");
 	if (a->request.timeout_ms)
 		xosctl.timeout_ms = a->request.timeout_ms;
 	print_options.json = a->request.json;
 	record_as(job->m.person, "apply");
-	if (job->uploads_n && !input_open(SUBMIT_LOG, &log))
+	/* The output of programs does not belong in the log of xosd. */
+	status = job->m.remote ? stream_memory_file(&log) : input_open(SUBMIT_LOG, &log);
+	if (status == EXIT_OK)
 		dup2(fileno(log), STDERR_FILENO);
-	return EXIT_OK;
+	return status;
 }
 
 int job_apply(const struct job *job, struct wire_operation_result *result)

@@ -3,9 +3,11 @@
 #ifndef _XOS_XOSCTL_WORKER_JOB_H
 #define _XOS_XOSCTL_WORKER_JOB_H
 
+#include <stdio.h>
+
 #include <common/wire/generated/operation.h>
 
-#include "xosctl.h"
+#include "gridfile/plan.h"
 
 /* @output is the file for its messages to xosd. */
 struct job {
@@ -18,6 +20,23 @@ struct job {
 /* The process of a job, with the descriptors of enum worker_fd and the uploads. */
 [[noreturn]] void job_run(const int *fds, uint32_t n);
 
+/* Append a message to the output. */
+int job_send(const struct job *job, const struct wire_msg *type, const void *m);
+/* After inputs_adopt(): make the plan for the document of @m. */
+int job_plan(const struct wire_operation_submit *m, struct plan *out);
+
+/* Diverts a standard stream into memory. */
+struct capture {
+	FILE *stream;
+	FILE *file;
+	int saved;
+};
+
+int capture_begin(struct capture *c, FILE *stream);
+/* Return: what was written, in scratch memory. */
+struct bytes capture_end(struct capture *c);
+
+int job_query(const struct job *job);
 /* It may set the version of @result, and a state other than done or failed. */
 int job_apply(const struct job *job, struct wire_operation_result *result);
 

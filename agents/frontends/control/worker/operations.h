@@ -9,13 +9,18 @@
 
 #include "worker.h"
 
-#define OPERATIONS_COUNTERS(X)                                                                 \
-	X(submitted, "operations_submitted", "Operations that this node has accepted.");       \
-	X(refused, "operations_refused",                                                       \
-	  "Operations refused because too many had not ended, or they had too many uploads."); \
-	X(interrupted, "operations_interrupted",                                               \
-	  "Jobs of operations that ended without a result.");                                  \
-	X(expired, "operations_expired",                                                       \
+/* Exports, comparisons and reads of the history at once. Each has a process. */
+#define GRID_QUERIES_MAX 4
+
+#define OPERATIONS_COUNTERS(X)                                                                     \
+	X(submitted, "operations_submitted", "Operations that this node has accepted.");           \
+	X(refused, "operations_refused",                                                           \
+	  "Operations refused because too many had not ended, or they had too many uploads.");     \
+	X(interrupted, "operations_interrupted",                                                   \
+	  "Jobs of operations that ended without a result.");                                      \
+	X(queries_refused, "grid_queries_refused",                                                 \
+	  "Exports, comparisons and reads of the history refused because too many were running."); \
+	X(expired, "operations_expired",                                                           \
 	  "Operations that this node has ended because their owner had failed or restarted.")
 
 struct operations_counters {
@@ -54,6 +59,7 @@ struct operation_input {
  * @timer: for the next decision
  * @write: the update of a decision
  * @writing: that decision, while the update is in flight
+ * @queries: jobs without an entry that are running
  * @count: counters
  */
 struct operations {
@@ -67,6 +73,7 @@ struct operations {
 	struct env_timer timer;
 	struct desired_job write;
 	struct scheduler_decision writing;
+	uint32_t queries;
 	struct operations_counters count;
 };
 

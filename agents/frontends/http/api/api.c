@@ -322,6 +322,23 @@ static void deny(struct call *c, int err)
 	finish(c, err);
 }
 
+/* Applying runs code on the machines, so the role alone is not enough. Only TLS makes an administrator. */
+static int check_applier(struct call *c)
+{
+	const struct config_list *names = c->api->config.appliers;
+
+	for (uint32_t i = 0; c->request.admin && i < names->n; i++) {
+		if (strcmp(names->v[i], c->name) != 0)
+			continue;
+		env_log(c->api->env, ENV_INFO, ENV_SUB_CONTROL, "audit: user %s over HTTP: %s",
+			c->name, c->route->path);
+		return 0;
+	}
+	return api_fail(
+		&c->request, -EACCES,
+		"this needs a certificate of the role admin whose name is in the setting http.apply; see 'xosctl config'");
+}
+
 /* A stream is checked again before each of its requests, so a revoked permission ends it. */
 static void check_and_send(struct call *c)
 {
@@ -343,7 +360,9 @@ static void check_and_send(struct call *c)
 				   "the permissions cannot be read from the grid; try again"));
 		return;
 	}
-	if (!r->admin)
+	if (c->route->applies)
+		err = check_applier(c);
+	else if (!r->admin)
 		err = permit_check(&permit);
 	if (err) {
 		deny(c, err);

@@ -7,6 +7,7 @@
 #ifndef _XOS_HTTP_API_H
 #define _XOS_HTTP_API_H
 
+#include <common/daemon/config.h>
 #include <common/env/quota.h>
 #include <common/net/pages.h>
 #include <frontends/control/requests.h>
@@ -25,11 +26,13 @@ struct api;
  * @plain: clients without TLS are the user "default"; otherwise they can only run queries
  *	for machines that claim nothing
  * @quota: of each user but administrators
+ * @appliers: the administrators who may apply grid files; borrowed
  */
 struct api_config {
 	struct requests *requests;
 	bool plain;
 	struct quota quota;
+	const struct config_list *appliers;
 };
 
 /* Return: NULL without memory. */
@@ -41,7 +44,7 @@ void api_destroy(struct api *api);
 /* pages_config.api; @ctx is the struct api. */
 void api_serve(void *ctx, struct page *page, struct bytes path);
 
-/* Change the quota, and the access without TLS. */
+/* Change the quota, the access without TLS, and who may apply. */
 void api_configure(struct api *api, const struct api_config *config);
 
 #endif

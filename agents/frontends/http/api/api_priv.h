@@ -68,6 +68,7 @@ enum api_stream { API_ONCE, API_STREAM, API_FOLLOW };
  * @prepare: completes the request of any user, or NULL
  * @items: the messages of its response
  * @stream: how they are sent
+ * @applies: only &api_config.appliers may use it
  */
 struct api_route {
 	const char *path;
@@ -78,6 +79,7 @@ struct api_route {
 	void (*prepare)(struct api_request *r);
 	struct api_item items[API_ITEMS_MAX];
 	enum api_stream stream;
+	bool applies;
 };
 
 extern const struct api_route api_routes[];

@@ -11,6 +11,7 @@
 
 static json_t *request_of(json_t *schemas, const struct wire_set *set,
 			  const struct api_field *fields, const json_t *defaults);
+static json_t *item_of(json_t *schemas, const struct wire_set *set);
 
 static json_t *typed(const char *type)
 {
@@ -53,16 +54,18 @@ static json_t *named(json_t *schemas, const char *words, const char *suffix, jso
 	return json_pack("{so}", "$ref", json_sprintf("#/components/schemas/%s", name));
 }
 
-/* The name of a set without its protocol: "ctl-key-item" becomes KeyItem, and "dctl-item" DirectoryItem. */
+/* The name of a set without "ctl": "ctl-key-item" becomes KeyItem, and "dctl-item" DirectoryItem. */
 static json_t *named_after(json_t *schemas, const struct wire_set *set, json_t *schema)
 {
+	const char *ctl = strstr(set->name, "ctl-");
 	char words[PATH_MAX_LEN];
 
 	snprintf(words, sizeof(words), "%s%s", strncmp(set->name, "dctl-", 5) ? "" : "directory",
-		 set->name + strcspn(set->name, "-"));
+		 ctl ? ctl + strlen("ctl") : set->name);
 	return named(schemas, words, "", schema);
 }
 
+/* Only a request has @members. */
 static json_t *schema_of(json_t *schemas, const struct wire_field *f,
 			 const struct api_field *members)
 {
@@ -71,9 +74,12 @@ static json_t *schema_of(json_t *schemas, const struct wire_field *f,
 	if (api_form(f) == API_PAIRS)
 		return json_pack("{ss so}", "type", "object", "additionalProperties",
 				 typed("string"));
-	one = f->kind == WIRE_K_NEST ?
-		      named_after(schemas, f->set, request_of(schemas, f->set, members, NULL)) :
-		      scalar_of(f);
+	if (f->kind != WIRE_K_NEST)
+		one = scalar_of(f);
+	else if (members)
+		one = named_after(schemas, f->set, request_of(schemas, f->set, members, NULL));
+	else
+		one = item_of(schemas, f->set);
 	return f->flags & WIRE_F_LIST ? array_of(one) : one;
 }
 
@@ -150,19 +156,25 @@ static json_t *request_of(json_t *schemas, const struct wire_set *set,
 }
 
 /* @present: @object always includes the message. An errno of 0 is left out, and bytes have two forms. */
-static json_t *add_attributes(json_t *object, const struct wire_set *set, bool present)
+static json_t *add_attributes(json_t *schemas, json_t *object, const struct wire_set *set,
+			      bool present)
 {
 	char name[API_NAME_MAX];
 
-	for (const struct wire_field *f = set->fields + 1; f < set->fields + set->n; f++) {
-		if (f->kind == WIRE_K_NONE)
+	for (const struct wire_field *f = set->fields; f < set->fields + set->n; f++) {
+		if (f->kind == WIRE_K_NONE || (f == set->fields && !strcmp(f->name, "seq")))
 			continue;
-		add_property(object, f, api_name(f, name), schema_of(NULL, f, NULL));
+		add_property(object, f, api_name(f, name), schema_of(schemas, f, NULL));
 		if (present && f->has == WIRE_HAS_NONE && api_form(f) != API_ERRNO &&
 		    f->kind != WIRE_K_BYTES)
 			append(object, "required", json_string(name));
 	}
 	return object;
+}
+
+static json_t *item_of(json_t *schemas, const struct wire_set *set)
+{
+	return named_after(schemas, set, add_attributes(schemas, empty_object(), set, true));
 }
 
 static json_t *problem_members(void)
@@ -182,20 +194,18 @@ static json_t *response_of(json_t *schemas, const struct api_route *route)
 		const struct wire_set *set = i->msg->set;
 
 		if (!i->name) {
-			add_attributes(object, set, !i->optional);
+			add_attributes(schemas, object, set, !i->optional);
 			continue;
 		}
-		json_object_set_new(
-			json_object_get(object, "properties"), i->name,
-			array_of(named_after(schemas, set,
-					     add_attributes(empty_object(), set, true))));
+		json_object_set_new(json_object_get(object, "properties"), i->name,
+				    array_of(item_of(schemas, set)));
 		append(object, "required", json_string(i->name));
 	}
 	return object;
 }
 
 /* One line of a stream has the members of the message that its "type" names, or those of a problem. */
-static json_t *line_of(const struct api_route *route)
+static json_t *line_of(json_t *schemas, const struct api_route *route)
 {
 	json_t *type = json_pack("{ss s[s]}", "type", "string", "enum", "error");
 	json_t *object = json_pack("{ss so s[s]}", "type", "object", "properties",
@@ -203,7 +213,7 @@ static json_t *line_of(const struct api_route *route)
 
 	for (const struct api_item *i = route->items; i < route->items + API_ITEMS_MAX && i->msg;
 	     i++) {
-		add_attributes(object, i->msg->set, false);
+		add_attributes(schemas, object, i->msg->set, false);
 		append(type, "enum", json_string(i->name));
 	}
 	json_object_set_new(json_object_get(object, "properties"), "type", type);
@@ -220,19 +230,25 @@ static json_t *operation_of(json_t *schemas, const struct api_route *route)
 	json_t *defaults = route->defaults ? json_loads(route->defaults, 0, NULL) : NULL;
 	json_t *request = named(schemas, route->path, "Request",
 				request_of(schemas, route->msg->set, route->fields, defaults));
-	json_t *response = route->stream ? named(schemas, route->path, "Line", line_of(route)) :
-					   named(schemas, route->path, "Response",
-						 response_of(schemas, route));
+	json_t *response =
+		route->stream ?
+			named(schemas, route->path, "Line", line_of(schemas, route)) :
+			named(schemas, route->path, "Response", response_of(schemas, route));
+	const struct dispatch_row *row = dispatch_find(&requests_table, route->msg->type);
+	/* OpenAPI 3.1 allows the names of roles here. */
+	json_t *security = row->permission == ALLOW_USERS ?
+				   NULL :
+				   json_pack("[{s[s]}]", SECURITY_SCHEME, "admin");
 	char id[PATH_MAX_LEN];
 
 	json_decref(defaults);
 	snprintf(id, sizeof(id), "%s", route->path);
 	for (char *slash = id; (slash = strchr(slash, '/'));)
 		*slash = '_';
-	return json_pack("{s{ss s[s%] ss s{sb so} s{s{ss so} s{ss}}}}", "post", "operationId", id,
-			 "tags", route->path, strcspn(route->path, "/"), "description", route->doc,
-			 "requestBody", "required", true, "content", content_of(PAGE_JSON, request),
-			 "responses", "200", "description",
+	return json_pack("{s{ss so* s[s%] ss s{sb so} s{s{ss so} s{ss}}}}", "post", "operationId",
+			 id, "security", security, "tags", route->path, strcspn(route->path, "/"),
+			 "description", route->doc, "requestBody", "required", true, "content",
+			 content_of(PAGE_JSON, request), "responses", "200", "description",
 			 route->stream ? "One JSON object per line, until a line of type 'error'." :
 					 "Success.",
 			 "content", content_of(route->stream ? PAGE_NDJSON : PAGE_JSON, response),
@@ -263,9 +279,9 @@ json_t *api_describe(void)
 	return json_pack(
 		"{ss s{ss ss ss} s[{s[]}{}] so s{so s{so} s{s{ss ss}}}}", "openapi", "3.1.0",
 		"info", "title", "XOS HTTP API", "version", XOS_VERSION, "description",
-		"Keys, transactions, machine selection, claims, the directory and topics.",
+		"Keys, transactions, machine selection, claims, the directory, topics and the grid's configuration.",
 		"security", SECURITY_SCHEME, "paths", paths, "components", "schemas", schemas,
 		"responses", "Problem", failure, "securitySchemes", SECURITY_SCHEME, "type",
 		"mutualTLS", "description",
-		"A certificate from 'xosctl user add' identifies the user. On the loopback port without TLS, the user is 'default'.");
+		"A certificate from 'xosctl user add' identifies the user, and one from 'xosctl vo issue admin' an administrator. On the loopback port without TLS, the user is 'default'.");
 }

@@ -3,6 +3,7 @@
 #include "api_priv.h"
 
 #include <common/wire/generated/dctl.h>
+#include <common/wire/generated/operation.h>
 #include <common/wire/generated/sctl.h>
 
 #define FIELDS(...) ((const struct api_field[]){ __VA_ARGS__, { .name = NULL } })
@@ -63,6 +64,21 @@ static const struct api_field step_fields[] = {
 	ALIAS("group", "value", "ack: the consumer group."),
 	{ .name = NULL },
 };
+
+static const struct api_field file_fields[] = {
+	MUST("name", "As the document names it."),
+	MUST("content", "PEM."),
+	{ .name = NULL },
+};
+
+#define OPERATION MUST("id", "The number of the operation.")
+#define GRID_FILE                                                                   \
+	MUST("document", "The grid file, as YAML or JSON text."),                   \
+		MAY("prune", "Remove what it lacks, except for data."),             \
+	{                                                                           \
+		.name = "files", .doc = "The certificates and keys that it names.", \
+		.members = file_fields                                              \
+	}
 
 /* The handler would take the agent's own user for the owner. */
 static void name_owner(struct api_request *r)
@@ -269,5 +285,48 @@ const struct api_route api_routes[] = {
 	  .doc = "Remove a consumer group.",
 	  .msg = &wire_sctl_group_delete_msg,
 	  .fields = FIELDS(TOPIC, GROUP) },
+	{ .path = "grid/export",
+	  .doc = "Read the grid's configuration as a grid file. For administrators.",
+	  .msg = &wire_grid_export_msg,
+	  .fields = FIELDS(MAY("version", "An earlier version, from grid/history.")),
+	  .items = { MERGE(grid_document) } },
+	{ .path = "grid/diff",
+	  .doc = "Check a grid file, and list what grid/apply would change. For administrators.",
+	  .msg = &wire_grid_diff_msg,
+	  .fields = FIELDS(GRID_FILE),
+	  .items = { MERGE(grid_plan) } },
+	{ .path = "grid/apply",
+	  .doc = "Start an operation that applies a grid file; operations/get has its result. For the administrators in the setting http.apply.",
+	  .msg = &wire_operation_submit_msg,
+	  .fields = FIELDS(
+		  GRID_FILE,
+		  MAY("plan",
+		      "From grid/diff. If the changes would be others, the operation ends as 'outdated'."),
+		  MAY("nowait", "The operation does not wait until the vips serve.")),
+	  .items = { MERGE(operation_item) },
+	  .applies = true },
+	{ .path = "grid/history",
+	  .doc = "List the changes of the grid's configuration, the oldest first. For administrators.",
+	  .msg = &wire_grid_history_msg,
+	  .fields = FIELDS(MAY("last", "Only this many of the latest versions.")),
+	  .defaults = "{\"last\": 100}",
+	  .items = { LIST(grid_version, "versions") } },
+	{ .path = "operations/list",
+	  .doc = "List the latest operations, the oldest first. For administrators.",
+	  .msg = &wire_operation_show_msg,
+	  .fields = (const struct api_field[]){ { .name = NULL } },
+	  .items = { LIST(operation_item, "operations") } },
+	{ .path = "operations/get",
+	  .doc = "Read one operation. It has 'ended' once its state is final. For administrators.",
+	  .msg = &wire_operation_show_msg,
+	  .fields =
+		  FIELDS(OPERATION, MAY("wait_ms", "How long to wait for its end; at most 30000.")),
+	  .items = { MERGE(operation_item) } },
+	{ .path = "operations/cancel",
+	  .doc = "Begin no further step of an operation. Fails with EALREADY if it has ended. For the administrators in the setting http.apply.",
+	  .msg = &wire_operation_cancel_msg,
+	  .fields = FIELDS(OPERATION),
+	  .items = { MERGE(operation_item) },
+	  .applies = true },
 	{ .path = NULL },
 };

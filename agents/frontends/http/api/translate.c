@@ -468,11 +468,23 @@ static json_t *pairs_to(const struct wire_ctl_shown_list *list)
 	return object;
 }
 
+static int add_members(const struct wire_set *set, uint32_t first, const uint8_t *m,
+		       json_t *object);
+
+static json_t *object_to(const struct wire_set *set, const void *in)
+{
+	json_t *object = json_object();
+
+	if (!add_members(set, 0, in, object))
+		return object;
+	json_decref(object);
+	return NULL;
+}
+
 static json_t *value_to(const struct wire_field *f, const void *in)
 {
 	char text[XOS_ADDR_STR_MAX + 2 * XOS_ID_LEN];
 
-	xassert(!(f->flags & WIRE_F_LIST) || api_form(f) == API_PAIRS);
 	switch (f->kind) {
 	case WIRE_K_FLAG:
 		return json_boolean(*(const bool *)in);
@@ -486,22 +498,31 @@ static json_t *value_to(const struct wire_field *f, const void *in)
 			snprintf(text + 2 * i, 3, "%02x", ((const struct xos_id *)in)->b[i]);
 		return json_string(text);
 	case WIRE_K_NEST:
-		return pairs_to(in);
+		return api_form(f) == API_PAIRS ? pairs_to(in) : object_to(f->set, in);
 	default:
 		return integer_to(f, in);
 	}
 }
 
-int api_to_json(const struct wire_msg *type, struct bytes msg, json_t *object)
+static json_t *list_to(const struct wire_field *f, const void *list)
 {
-	_Alignas(max_align_t) uint8_t m[DECODED_MAX];
-	const struct wire_set *set = type->set;
+	const struct wire_field elem = { .kind = f->kind, .set = f->set };
+	_Alignas(max_align_t) uint8_t element[DECODED_MAX];
+	json_t *array = json_array();
 
-	xassert(set->size <= sizeof(m));
-	if (wire_decode(type, msg, m))
-		return -EPROTO;
-	/* The first attribute is the number of the request. */
-	for (const struct wire_field *f = set->fields + 1; f < set->fields + set->n; f++) {
+	xassert(size_of(f) <= sizeof(element));
+	for (size_t pos = 0; array && wire_list_next(list, &pos, &elem, element);) {
+		if (!json_array_append_new(array, value_to(f, element)))
+			continue;
+		json_decref(array);
+		return NULL;
+	}
+	return array;
+}
+
+static int add_members(const struct wire_set *set, uint32_t first, const uint8_t *m, json_t *object)
+{
+	for (const struct wire_field *f = set->fields + first; f < set->fields + set->n; f++) {
 		char own[API_NAME_MAX], name[API_NAME_MAX + sizeof(API_BASE64)];
 		const void *member = m + f->offset;
 		bool binary;
@@ -509,7 +530,8 @@ int api_to_json(const struct wire_msg *type, struct bytes msg, json_t *object)
 
 		if (f->kind == WIRE_K_NONE || (f->has != WIRE_HAS_NONE && !m[f->has]))
 			continue;
-		v = value_to(f, member);
+		v = f->flags & WIRE_F_LIST && api_form(f) != API_PAIRS ? list_to(f, member) :
+									 value_to(f, member);
 		binary = !v && f->kind == WIRE_K_BYTES;
 		if (binary)
 			v = base64_of(*(const struct bytes *)member);
@@ -518,6 +540,15 @@ int api_to_json(const struct wire_msg *type, struct bytes msg, json_t *object)
 			return -ENOMEM;
 	}
 	return 0;
+}
+
+int api_to_json(const struct wire_msg *type, struct bytes msg, json_t *object)
+{
+	_Alignas(max_align_t) uint8_t m[DECODED_MAX];
+
+	xassert(type->set->size <= sizeof(m));
+	/* The first attribute is the number of the request. */
+	return wire_decode(type, msg, m) ? -EPROTO : add_members(type->set, 1, m, object);
 }
 
 const struct api_item *api_item_of(const struct api_route *route, uint16_t type)

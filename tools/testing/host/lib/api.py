@@ -4,6 +4,7 @@
 import base64
 import http.client
 import json
+import pathlib
 import socket
 import ssl
 import sys
@@ -315,12 +316,69 @@ def description():
     assert SPEC["components"]["securitySchemes"][scheme]["type"] == "mutualTLS"
     assert len(schemas["KeysPutRequest"]["allOf"]) == 2
     assert {"first", "next"} < set(schemas["TopicItem"]["required"])
+    assert {"action", "options"} < set(schemas["GridChange"]["required"])
+    assert SPEC["paths"]["/v1/grid/apply"]["post"]["security"] == [{scheme: ["admin"]}]
     assert "resume" not in str(schemas["KeysRangeResponse"]["required"])
     for path, item in SPEC["paths"].items():
         schema = item["post"]["requestBody"]["content"]["application/json"]["schema"]
         assert "$ref" in schema and "$ref" in schema_of(path.removeprefix("/v1/")), path
         for name in resolved(schema)["properties"]:
             c.fails(400, f"'{name}' must be", path.removeprefix("/v1/"), **{name: 0.5})
+
+
+def nobody_applies():
+    for user in ("root", "pipeline", "alice", None):
+        Client(user).fails(403, "http.apply", "grid/apply", document="{}")
+        Client(user).fails(403, "http.apply", "operations/cancel", id=1)
+
+
+def grid_file():
+    root, pipeline = Client("root"), Client("pipeline")
+
+    def outcome(**request):
+        number = pipeline.ok("grid/apply", **request)["id"]
+        return pipeline.ok("operations/get", id=number, wait_ms=30000)
+
+    for user in ("root", "alice", None):
+        Client(user).fails(403, "http.apply", "grid/apply", document="{}")
+    for c in (Client("alice"), Client()):
+        for operation in ("grid/export", "grid/history", "operations/list"):
+            c.fails(403, "administrators", operation)
+        c.fails(403, "administrators", "grid/diff", document="{}")
+    before = root.ok("grid/export")["document"]
+    assert not root.ok("grid/diff", document=before, prune=True)["changed"]
+    wanted = f"settings: {{grid.rebuild-seconds: 60{N}}}\n"
+    wanted += f"users: {{u{N}: {{read: a, account: 43{N}}}}}"
+    diff = root.ok("grid/diff", document=wanted)
+    assert diff["changed"] and diff["changes"][0]["options"][0]["after"] == f"60{N}", diff
+    assert outcome(document=wanted, plan="0" * 64)["state"] == "outdated"
+    done = outcome(document=wanted, plan=diff["plan"])
+    assert done["state"] == "done" and done in root.ok("operations/list")["operations"], done
+    (last,) = root.ok("grid/history", last=1)["versions"]
+    assert last["version"] == done["version"] and last["person"] == "pipeline", last
+    assert root.ok("grid/export", version=done["version"] - 1)["document"].endswith(before)
+    assert "version" not in outcome(document=wanted)
+    pipeline.fails(409, "EALREADY", "operations/cancel", id=done["id"])
+    root.fails(404, "ENOENT", "operations/get", id=9999)
+    root.fails(400, "document:1: the key 'user'", "grid/diff", document="user: {}")
+    for odd in ("", "x"):
+        root.fails(400, "the key", "grid/diff", document=f"{odd}{'ü' * 400}: {{}}")
+
+    # These files exist, and the worker's user can read them.
+    pem, key = f"{CERTIFICATES}/alice/certificate.pem", f"{CERTIFICATES}/alice/key.pem"
+    options = f"vip: 192.0.2.9, server: 'localhost:80', force: yes, certificate: {pem}, key: {key}"
+    site = f"sites: {{a{N}.test: {{{options}}}}}"
+    for document, text in ((site, "was not submitted"), ("backup: {upload: 'cat $1'}", "over HTTP"),
+                           (f"backup: {{dir: {CERTIFICATES}}}", "over HTTP")):
+        root.fails(409, text, "grid/diff", document=document)
+        failed = outcome(document=document)
+        assert failed["state"] == "failed" and text in failed["failure"], failed
+        assert "version" not in failed
+    files = [{"name": name, "content": pathlib.Path(name).read_text()} for name in (pem, key)]
+    assert "PRIVATE" not in str(root.ok("grid/diff", document=site, files=files))
+    assert outcome(document=site, files=files, nowait=True)["state"] == "done"
+    for member in ("path", "resolved", "uploads", "person"):
+        pipeline.fails(400, "unknown member", "grid/apply", document="{}", **{member: "x"})
 
 
 def closed_port():
