@@ -58,8 +58,6 @@ install-agents: agents
 	$(INSTALL_DATA) tools/monitoring/alerts.yml $(D)$(datadir)/xos/alerts.yml
 	$(INSTALL_DATA) agents/xosd/xos.sysusers $(D)$(sysusersdir)/xos.conf
 	$(INSTALL_DATA) agents/xosd/xos.tmpfiles $(D)$(prefix)/lib/tmpfiles.d/xos.conf
-	$(INSTALL_DATA) agents/xosd/xos-backup.timer $(D)$(unitdir)/xos-backup.timer
-	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-backup.service >$(D)$(unitdir)/xos-backup.service
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-restore.service >$(D)$(unitdir)/xos-restore.service
 	$(INSTALL_BIN) $(O)/bin/xos-runner $(D)$(sbindir)/xos-runner
 	$(INSTALL_BIN) $(O)/bin/xos-uplink $(D)$(sbindir)/xos-uplink
@@ -84,7 +82,7 @@ uninstall:
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
 	rm -f $(D)$(unitdir)/xos-restore.service
-	rm -f $(D)$(unitdir)/xos-backup.service $(D)$(unitdir)/xos-backup.timer $(D)$(prefix)/lib/tmpfiles.d/xos.conf
+	rm -f $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	rm -f $(INSTALLED_MAN)
 	rm -f $(D)$(sbindir)/xos-runner $(D)$(sbindir)/xos-uplink $(D)$(unitdir)/xos-runner.service
 	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service $(D)$(unitdir)/frontd-sites.service

@@ -36,6 +36,8 @@ definitions:
         doc: An attempt of an operation-submit.
       - name: query
         doc: The response to a grid-export, grid-diff or grid-history.
+      - name: backup
+        doc: Make, upload or delete this machine's scheduled backups, if that is due.
   - name: operation-uploads-max
     type: const
     value: 240

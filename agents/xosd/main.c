@@ -43,6 +43,7 @@
 #include "clients.h"
 #include "config.h"
 #include "damage.h"
+#include "duties.h"
 #include "identity/identity.h"
 #include "membership.h"
 #include "migrate/open_access.h"
@@ -105,6 +106,7 @@ struct xosd {
 	struct node_health *health;
 	struct site_certificates site_certificates;
 	struct operations operations;
+	struct duties duties;
 	struct requests requests;
 	struct identity identity;
 	gid_t socket_group;
@@ -626,6 +628,10 @@ static int setup_operations(struct xosd *x)
 	operations_start(&x->operations, env_uv_env(x->agent.env), &x->hub, &x->worker,
 			 &x->agent.id);
 	x->requests.operations = &x->operations;
+	x->duties = (struct duties){ .env = env_uv_env(x->agent.env),
+				     .desired = x->agent.desired,
+				     .worker = &x->worker };
+	duties_start(&x->duties);
 	return err ? agent_fail_errno(WORKER_PROGRAM, err) : 0;
 }
 
@@ -709,6 +715,7 @@ static void teardown(struct xosd *x)
 	clients_stop(&x->clients);
 	if (x->control)
 		requests_exit(&x->requests);
+	duties_stop(&x->duties);
 	operations_stop(&x->operations);
 	worker_close(&x->worker);
 	control_server_destroy(x->control);

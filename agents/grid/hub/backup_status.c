@@ -186,7 +186,7 @@ static void describe(const struct backup_copy *c, char *out, size_t size)
 	else if (c->state == BACKUP_OVERDUE)
 		snprintf(out, size,
 			 "%.63s has completed no scheduled backup for %" PRIu64
-			 " minutes; check xos-backup.timer there",
+			 " minutes; check the log of xosd there",
 			 c->machine, c->age_s / 60);
 	else if (c->state == BACKUP_UPLOAD_FAILED)
 		snprintf(
@@ -215,7 +215,7 @@ void backups_report_schedule(struct health_table *health, const struct desired_s
 	} else if (sum.state == BACKUP_OVERDUE && sum.age_s > sum.max_age_s) {
 		health_set(health, HEALTH_backup, HEALTH_WARNING,
 			   "no scheduled backup has completed for %" PRIu64 " minutes; check "
-			   "\"xosctl backup list\" and xos-backup.timer",
+			   "\"xosctl backup list\" and the logs of xosd",
 			   sum.age_s / 60);
 	} else {
 		describe(&sum.worst, text, sizeof(text));

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
 #
-# Scheduled backups, and the desired state in a backup. packages.sh tests the timer.
+# Scheduled backups, and the desired state in a backup.
 
 . "$(dirname "$0")/lib/machines.sh"
 
@@ -67,5 +67,19 @@ cp "$g/3/data/desired-state" "$g/5/data/"
 agent_start 5
 wait_until 60 on 5 backup schedule keep 9
 is "$(counter 5 desired_restored) $(schedule 5 .dir)" "1 $dir" "a node writes its later copy back to the store"
+
+agent_stop 5
+cd "$XOS_TMP" || exit
+# Its directory has no xosctl.
+mkdir bin && cp "$XOS_BIN"/{xosd,xos-worker} bin
+XOS_BACKUP_CHECK_SECONDS=1 PATH=$PWD/bin:/usr/bin:/bin agent_start 5
+age-keygen -o key 2>/dev/null
+mkdir remote
+wait_until 60 on 5 backup schedule copies 1 dir "$PWD/own" encrypt "$(age-keygen -y key)" upload "cp -r \"\$1\" $PWD/remote" >/dev/null 2>&1
+uploaded() { [ "$(schedule 5 '.results[] | select(.machine == "m5") | has("uploaded")')" = true ]; }
+run_ok "the worker makes and uploads a backup that is due" wait_until 60 uploaded
+holds "which is whole" on 5 backup verify remote/2* identity key
+holds "and logged" wait_until 60 grep 'own/m5/2.* is written and verified' "$g/5/xosd.log"
+prints_nothing "a command from cron finds nothing left to do" tick 5
 
 done_testing

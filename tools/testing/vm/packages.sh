@@ -83,7 +83,7 @@ run_ok "so has the database" wait_until 300 has_replica delta
 run_ok "and the issuer key" wait_until 300 on delta test -s /var/lib/xos/credentials/issuer.key
 wait_until 120 redis 4 get shop:cart
 is "$(redis 4 get shop:cart)" full "the application connects to the new machine"
-run_ok "the timer has made a backup" wait_until 300 on gamma 'journalctl -u xos-backup | grep -E "verified|incomplete"'
+run_ok "the worker has made a backup" wait_until 300 on gamma 'journalctl -u xosd | grep -E "written and verified|backup is incomplete"'
 run_ok "and root makes one" wait_until 120 ctl gamma backup run now
 run_ok "with the database" on gamma 'ls /var/backups/xos/gamma/2*/vnode-db'
 holds "no problem remains" wait_until 300 no_problem delta

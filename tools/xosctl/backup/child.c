@@ -206,7 +206,7 @@ static int execute(const void *arg)
 {
 	char *const *argv = arg;
 
-	execvp(strcmp(*argv, "xosctl") ? *argv : "/proc/self/exe", argv);
+	execvp(*argv, argv);
 	fprintf(stderr, "cannot run %s: %s%s\n", *argv, strerror(errno),
 		errno == ENOENT ? "; install it" : "");
 	return NOT_STARTED;

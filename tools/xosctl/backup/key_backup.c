@@ -676,6 +676,16 @@ static bool match_command(struct args *args, const char *word)
 	return true;
 }
 
+int backup_keys_strictly(const char *path, const char *recipients)
+{
+	struct job job = {
+		.snapshots = SNAPSHOTS_MAX, .path = path, .strict = true, .no_vnodes = true
+	};
+
+	snprintf(job.recipients, sizeof(job.recipients), "%s", recipients);
+	return run_job(&job);
+}
+
 static int backup(struct args *args)
 {
 	struct job job = { .snapshots = SNAPSHOTS_MAX };

@@ -22,24 +22,23 @@
 #include "failure.h"
 #include "scratch.h"
 
-/* The upload command must neither see nor depend on the credentials in root's environment. */
-static void reset_environment(const char *home)
+void backup_reset_environment(uid_t uid)
 {
+	const struct passwd *account = getpwuid(uid);
 	const char *path = getenv("PATH"), *temp = getenv("TMPDIR");
 
 	/* This does not free the strings. */
 	clearenv();
-	setenv("HOME", home, 1);
+	setenv("HOME", account ? account->pw_dir : "/", 1);
 	if (path)
 		setenv("PATH", path, 1);
 	if (temp)
 		setenv("TMPDIR", temp, 1);
 }
 
-/* Root acts as xosd's user, like the timer, which could otherwise not delete the files later. */
+/* Root acts as xosd's user, like the worker, which could otherwise not delete the files later. */
 static int become_agent_user(void)
 {
-	const struct passwd *account;
 	struct ucred agent;
 	socklen_t len = sizeof(agent);
 	struct client *c;
@@ -51,8 +50,7 @@ static int become_agent_user(void)
 		return fail(EXIT_UNREACHABLE, "cannot identify xosd: %s", strerror(errno));
 	if (geteuid() == agent.uid)
 		return EXIT_OK;
-	account = getpwuid(agent.uid);
-	reset_environment(account ? account->pw_dir : "/");
+	backup_reset_environment(agent.uid);
 	if (setgroups(0, NULL) || setgid(agent.gid) || setuid(agent.uid))
 		return fail(EXIT_REFUSED, "only root and the agent's own user may do this");
 	return EXIT_OK;
@@ -164,11 +162,11 @@ static int perform(const struct desired_state *state, struct backup_run *run, en
 		problems_visit(true, refuse_revoked, &status);
 	if (status != EXIT_OK)
 		return status;
+	/* The worker and a "backup run due" from cron may find the same work. */
 	if (!backup_sets_open(run))
-		return kind == RUN_UPKEEP ?
-			       EXIT_OK :
-			       fail(EXIT_REFUSED, "another backup is being written to %s",
-				    run->parent);
+		return kind != RUN_NOW ? EXIT_OK :
+					 fail(EXIT_REFUSED, "another backup is being written to %s",
+					      run->parent);
 	if (kind == RUN_UPKEEP) {
 		backup_sets_shrink(run);
 	} else {
@@ -235,11 +233,26 @@ int backup_check_restored(const struct desired_state *s)
 		e->name);
 }
 
+int backup_run_here(bool now)
+{
+	struct desired_state *state = NULL;
+	struct wire_backup_schedule s;
+	int status = desired_read(&state);
+
+	/* This is no failed attempt, which would delay the first backup after the restore. */
+	if (state && backups_pending_restore(state))
+		status = now ? backup_check_restored(state) : EXIT_OK;
+	else if (status == EXIT_OK && backups_schedule(state, &s))
+		status = run_schedule(state, &s, now);
+	else if (status == EXIT_OK && now)
+		status = fail(EXIT_REFUSED, "no backups are scheduled; see \"xosctl backup help\"");
+	free(state);
+	return status;
+}
+
 int backup_run(struct args *args)
 {
 	bool now = args_match(args, "now");
-	struct desired_state *state = NULL;
-	struct wire_backup_schedule s;
 	int status;
 
 	if (!now && !args_match(args, "due"))
@@ -251,14 +264,5 @@ int backup_run(struct args *args)
 	/* Only root can read the authority. A backup without it is better than none. */
 	if (status == EXIT_OK && now)
 		authority_seal(NULL);
-	status = status ?: become_agent_user() ?: desired_read(&state);
-	/* This is no failed attempt, which would delay the first backup after the restore. */
-	if (state && backups_pending_restore(state))
-		status = now ? backup_check_restored(state) : EXIT_OK;
-	else if (status == EXIT_OK && backups_schedule(state, &s))
-		status = run_schedule(state, &s, now);
-	else if (status == EXIT_OK && now)
-		status = fail(EXIT_REFUSED, "no backups are scheduled; see \"xosctl backup help\"");
-	free(state);
-	return status;
+	return status ?: become_agent_user() ?: backup_run_here(now);
 }

@@ -376,10 +376,6 @@ static int set(struct args *args, const struct desired_state *state, struct desi
 	status = status ?: desired_replace(state, &c, 1, NULL);
 	if (status != EXIT_OK)
 		return status;
-	if (access("/run/systemd/system", F_OK))
-		fputs("Warning: without systemd, run \"xosctl backup run due\" every minute on each "
-		      "machine, for example from cron.\n",
-		      stderr);
 	if (!wire_set_decode(&wire_backup_schedule_set, c.value, &s) && s.recipients.len)
 		return authority_seal(NULL);
 	backup_warn_unencrypted();

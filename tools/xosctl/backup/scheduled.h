@@ -4,6 +4,7 @@
 #define _XOS_XOSCTL_BACKUP_SCHEDULED_H
 
 #include <limits.h>
+#include <sys/types.h>
 
 #include <common/wire/generated/control.h>
 #include <grid/hub/backup_plan.h>
@@ -59,6 +60,13 @@ int backup_authority_seal(void);
 
 /* run.c */
 int backup_run(struct args *args);
+/* As xosd's user: do what is due on this machine, or with @now make a backup. */
+int backup_run_here(bool now);
+/* Keep only PATH and TMPDIR. The upload command must neither see nor depend on the credentials in root's environment. */
+void backup_reset_environment(uid_t uid);
+
+/* key_backup.c: the file of a set that has everything but the virtual nodes. @recipients may be empty. */
+int backup_keys_strictly(const char *path, const char *recipients);
 
 /**
  * struct backup_run - this machine's work on its sets, each a directory with one backup

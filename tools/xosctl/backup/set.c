@@ -17,6 +17,7 @@
 #include <grid/desired/vnode_spec.h>
 
 #include "age.h"
+#include "agent.h"
 #include "child.h"
 #include "check.h"
 #include "cmd/text.h"
@@ -215,6 +216,24 @@ static bool make_more_space(struct backup_run *run, const char *error, uint64_t 
 	       remove_marked(run, &all, true);
 }
 
+/* @vnode is NULL for the keys. @recipients may be empty. */
+struct part {
+	const char *vnode;
+	const char *path;
+	char *recipients;
+};
+
+static int write_part(const void *arg)
+{
+	const struct part *p = arg;
+	struct args options = { *p->recipients ? 2 : 0, (char *[]){ "encrypt", p->recipients } };
+
+	agent_disconnect_all();
+	print_options = (struct print_options){};
+	return p->vnode ? vnode_backup(bytes_str(p->vnode), p->path, &options) :
+			  backup_keys_strictly(p->path, p->recipients);
+}
+
 /*
  * Write and verify the backup of a virtual node, or with NULL that of the keys. It runs in a
  * process of its own, so that the failure of one cannot end the others.
@@ -223,20 +242,14 @@ static void add_part(struct backup_run *run, const char *vnode, uint64_t estimat
 {
 	char file[SET_FILE_SIZE];
 	const char *name = vnode ? backup_set_file(vnode, file) : SET_KEYS;
-	const char *keys = scratch_text(run->schedule->recipients);
-	const char *encrypt = *keys ? "encrypt" : NULL;
-	const char *path = scratch_printf("%s/%s%s", run->path, name, encrypt ? AGE_SUFFIX : "");
-	const char *timeout = scratch_printf("%u", xosctl.timeout_ms);
-	const char *const of_keys[] = { "xosctl",    "-r",     xosctl.run_dir, "-w",
-					timeout,     "backup", path,	       "strict",
-					"no-vnodes", encrypt,  keys,	       NULL };
-	const char *const of_vnode[] = { "xosctl", "-r", xosctl.run_dir, "-w", timeout, "vnode",
-					 "backup", "--", vnode,		 path, encrypt, keys,
-					 NULL };
+	char *keys = scratch_text(run->schedule->recipients);
+	const struct part part = {
+		vnode, scratch_printf("%s/%s%s", run->path, name, *keys ? AGE_SUFFIX : ""), keys
+	};
 	struct child c = { .in = NULL };
 
 	do {
-		if (!child_run(&c, vnode ? of_vnode : of_keys))
+		if (!child_call(&c, write_part, &part))
 			return;
 	} while (make_more_space(run, c.error, estimate));
 	if (vnode && vnode_is_unfinished(vnode))

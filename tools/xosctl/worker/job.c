@@ -14,9 +14,12 @@
 #include <vnode/runner/loop.h>
 
 #include "agent.h"
+#include "backup/scheduled.h"
 #include "failure.h"
 #include "scratch.h"
 #include "stream.h"
+
+constexpr unsigned int DUTY_TIMEOUT_MS = 60'000;
 
 /* xosd never writes to the lifeline, so the only event is its end. That also reaches the job's children. */
 static bool follow_lifeline(int fd)
@@ -120,6 +123,13 @@ static int confine(void)
 	return err && err != -EOPNOTSUPP ? fail(EXIT_UNREACHABLE, "%s", reason) : EXIT_OK;
 }
 
+/* No client waits for such a job, so it prints to the log of xosd, and it is patient. */
+static void begin_duty(void)
+{
+	dup2(STDERR_FILENO, STDOUT_FILENO);
+	xosctl.timeout_ms = DUTY_TIMEOUT_MS;
+}
+
 static int dispatch(const struct job *job, struct wire_operation_result *result)
 {
 	switch (job->m.kind) {
@@ -127,6 +137,9 @@ static int dispatch(const struct job *job, struct wire_operation_result *result)
 		return job_apply(job, result);
 	case WIRE_OPERATION_JOB_KIND_QUERY:
 		return job_query(job);
+	case WIRE_OPERATION_JOB_KIND_BACKUP:
+		begin_duty();
+		return backup_run_here(false);
 	default:
 		return fail(EXIT_REFUSED, "the worker does not know this job; restart xosd");
 	}

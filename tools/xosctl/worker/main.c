@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -19,6 +20,7 @@
 #include <common/daemon/version.h>
 #include <frontends/control/worker/worker.h>
 
+#include "backup/scheduled.h"
 #include "job.h"
 
 constexpr int RESTART_MS = 1000;
@@ -118,6 +120,9 @@ int main(int argc, char **argv)
 		log_say(ENV_ERR, WORKER_PROGRAM ": %s", reason);
 		return EXIT_REFUSED;
 	}
+	if (privs.change)
+		backup_reset_environment(privs.uid);
+	umask(077);
 	supervise();
 	return EXIT_OK;
 }

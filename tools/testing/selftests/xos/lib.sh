@@ -41,6 +41,8 @@ XOS_TMP=$(mktemp -d /tmp/xos-test.XXXXXX)
 XOS_DATA=${XOS_DATA:-$XOS_TMP}
 export XOS_TOP XOS_BIN XOS_HELPERS XOS_MODULES XOS_KERNEL XOS_SCALE XOS_DATA XOS_TMP
 export XOS_NO_QUESTIONS=1
+# A test decides itself when a scheduled backup runs.
+export XOS_BACKUP_CHECK_SECONDS=0
 export XOS_ACCOUNT_KEY=$XOS_TMP/account.key
 PATH=$XOS_BIN:$XOS_HELPERS:$PATH:/usr/sbin:/sbin
 

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "duties.h"
+
+#include <stdlib.h>
+
+#include <common/daemon/log.h>
+#include <grid/hub/backups.h>
+
+constexpr uint64_t BACKUP_CHECK_S = 60;
+
+/* A job logs its own errors. */
+static void backup_ended(void *ctx, const struct wire_operation_result *result, struct bytes items)
+{
+	if (!result)
+		log_say(ENV_WARN, "the job for the scheduled backups was killed; it is repeated");
+}
+
+/* The job decides whether anything is due, because that also depends on the disk and on a selection. */
+static void check_backups(void *ctx)
+{
+	const struct wire_operation_job m = { .kind = WIRE_OPERATION_JOB_KIND_BACKUP };
+	struct wire_backup_schedule schedule;
+	struct duties *d = ctx;
+	int err;
+
+	env_timer_set(d->env, &d->backup_timer, d->backup_period_ns);
+	if (d->backup.poll || !backups_schedule(desired_current(d->desired), &schedule))
+		return;
+	d->backup = (struct worker_job){ .done = backup_ended };
+	err = worker_job_start(d->worker, &d->backup, &m, nullptr, 0);
+	if (err)
+		log_say(ENV_WARN, "no scheduled backup is made here: " WORKER_PROGRAM ": %s",
+			strerror(-err));
+}
+
+void duties_start(struct duties *d)
+{
+	const char *given = getenv("XOS_BACKUP_CHECK_SECONDS");
+
+	d->backup_period_ns =
+		(given && *given ? strtoull(given, nullptr, 10) : BACKUP_CHECK_S) * ENV_SEC;
+	d->backup_timer = (struct env_timer){ .fire = check_backups, .ctx = d };
+	if (d->backup_period_ns)
+		env_timer_set(d->env, &d->backup_timer, d->backup_period_ns);
+}
+
+void duties_stop(struct duties *d)
+{
+	if (!d->env)
+		return;
+	env_timer_cancel(d->env, &d->backup_timer);
+	worker_job_abandon(&d->backup);
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Gives the worker the jobs that no command submits. They keep their state in entries and files of their own. */
+#ifndef _XOS_XOSD_DUTIES_H
+#define _XOS_XOSD_DUTIES_H
+
+#include <frontends/control/worker/worker.h>
+#include <grid/desired/desired.h>
+
+/* The caller zeroes it and sets the first three fields. */
+struct duties {
+	struct env *env;
+	struct desired *desired;
+	struct worker *worker;
+	uint64_t backup_period_ns;
+	struct env_timer backup_timer;
+	struct worker_job backup;
+};
+
+void duties_start(struct duties *d);
+/* Kills the jobs. Harmless for a zeroed @d. */
+void duties_stop(struct duties *d);
+
+#endif
