@@ -23,7 +23,7 @@ messages:
       - { name: advised, type: u64, doc: "A time in the renewal window that the authority suggests for the certificate (RFC 9773)." }
 
   - name: acme-job
-    doc: The file acme-job in the run directory, which names an order that is due on this machine.
+    doc: An order that is due on this machine. Release 0.4.0 writes it to the file acme-job in the run directory.
     attributes:
       - { name: name, type: string, min-len: 1, max-len: 255, required: true, doc: The host name. }
       - { name: version, type: u64, required: true, doc: Of its record; 0 if it has none. }

@@ -38,6 +38,8 @@ definitions:
         doc: The response to a grid-export, grid-diff or grid-history.
       - name: backup
         doc: Make, upload or delete this machine's scheduled backups, if that is due.
+      - name: certificate
+        doc: Carry out the acme-job in the request.
   - name: operation-uploads-max
     type: const
     value: 240

@@ -23,7 +23,6 @@
 #include <grid/desired/site_files.h>
 
 #include "frontd.h"
-#include "orders.h"
 
 #define SCAN_NS	      (250L * 1000 * 1000)
 #define BACKOFF_SCANS 8
@@ -165,7 +164,6 @@ int sites_supervise(const char *dir)
 	static const int caught[] = { SIGTERM, SIGINT, SIGHUP, SIGCHLD };
 	char program[PATH_MAX] = "", self[16];
 	struct port_proxy *s, *next;
-	struct orders orders = { .pid = 0 };
 	bool exiting = false;
 	CDS_LIST_HEAD(sites);
 	sigset_t signals;
@@ -182,11 +180,10 @@ int sites_supervise(const char *dir)
 	unsetenv("NOTIFY_SOCKET");
 	snprintf(self, sizeof(self), "%d", getpid());
 	setenv(PARENT_ENV, self, 1);
-	while (!exiting || orders.pid || !cds_list_empty(&sites)) {
+	while (!exiting || !cds_list_empty(&sites)) {
 		int signo = sigtimedwait(&signals, NULL, &(struct timespec){ .tv_nsec = SCAN_NS });
 
 		exiting |= signo == SIGTERM || signo == SIGINT;
-		orders_poll(&orders, dir, program, exiting);
 		scan(&sites, dir);
 		cds_list_for_each_entry_safe(s, next, &sites, node) {
 			if (site_tend(s, program, exiting, signo == SIGHUP))

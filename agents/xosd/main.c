@@ -702,7 +702,8 @@ static int setup_health(struct xosd *x)
 
 	x->site_certificates = (struct site_certificates){ .config = &x->config,
 							   .desired = x->agent.desired,
-							   .requests = &x->requests };
+							   .requests = &x->requests,
+							   .worker = &x->worker };
 	site_certificates_start(&x->site_certificates);
 	x->health = node_health_create(&targets, x->agent.desired);
 	return x->health ? 0 : agent_fail_errno("memory", -ENOMEM);

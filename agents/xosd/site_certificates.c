@@ -40,21 +40,11 @@ static void report(const struct desired_state *s, const struct certificates *all
 			     "the certificates of all sites and vips are valid");
 }
 
-static void publish(const struct xosd_config *config, const char *file, struct bytes text)
-{
-	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
-
-	secure_path(path, config->agent.run_dir, file);
-	if (!text.len)
-		unlink(path);
-	else if (secure_file_write(path, 0600 | SECURE_FILE_VOLATILE, text.data, text.len, reason))
-		log_say(ENV_WARN, "cannot take part in the order of a certificate: %s", reason);
-}
-
 /* Runs before this machine confirms the version, for which the order waits. */
 static void publish_challenges(void *ctx)
 {
 	const struct site_certificates *sc = ctx;
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
 	uint8_t mem[CHALLENGES_SIZE];
 	struct buf b = buf_of(mem, sizeof(mem));
 
@@ -62,13 +52,26 @@ static void publish_challenges(void *ctx)
 		if (buf_append(&b, e->value.data, e->value.len) || buf_append(&b, "\n", 1))
 			log_say(ENV_WARN, "too many ACME challenges; an order will be retried");
 	}
-	publish(sc->config, ACME_CHALLENGES_FILE, buf_bytes(&b));
+	secure_path(path, sc->config->agent.run_dir, ACME_CHALLENGES_FILE);
+	if (!b.len)
+		unlink(path);
+	else if (secure_file_write(path, 0600 | SECURE_FILE_VOLATILE, b.data, b.len, reason))
+		log_say(ENV_WARN, "cannot take part in the order of a certificate: %s", reason);
 }
 
-/* Return: whether an order for @c is due here; with @survey, whether its window is queried here. */
-static bool offer_job(const struct xosd_config *config, const struct desired_state *s,
+/* A job logs its own errors, and stores them in the record. */
+static void job_ended(void *ctx, const struct wire_operation_result *result, struct bytes items)
+{
+	if (!result)
+		log_say(ENV_WARN, "the job for a certificate was killed; its lease will expire");
+}
+
+/* Start the order for @c if it is due here; with @survey, the queries if its window is queried here. */
+static bool offer_job(struct site_certificates *sc, const struct desired_state *s,
 		      const struct certificate *c, uint64_t now_s, bool survey)
 {
+	const struct xosd_config *config = sc->config;
+	struct wire_operation_job m = { .kind = WIRE_OPERATION_JOB_KIND_CERTIFICATE };
 	uint8_t mem[WIRE_ACME_JOB_SIZE_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
 	struct wire_acme_record r;
@@ -86,15 +89,16 @@ static bool offer_job(const struct xosd_config *config, const struct desired_sta
 		due |= acme_surveyed_on(s, &r, &c->vips[i], config->machine);
 	if (!due || wire_acme_job_encode(&job, &b))
 		return false;
-	publish(config, ACME_JOB_FILE, buf_bytes(&b));
-	return true;
+	m.request = buf_bytes(&b);
+	sc->job = (struct worker_job){ .done = job_ended };
+	return !worker_job_start(sc->worker, &sc->job, &m, NULL, 0);
 }
 
-static bool offer_any(const struct site_certificates *sc, const struct desired_state *s,
-		      uint64_t now_s, bool survey)
+static bool offer_any(struct site_certificates *sc, const struct desired_state *s, uint64_t now_s,
+		      bool survey)
 {
 	certificates_for_each(c, sc->requests->certificates) {
-		if (c->acme && offer_job(sc->config, s, c, now_s, survey))
+		if (c->acme && offer_job(sc, s, c, now_s, survey))
 			return true;
 	}
 	return false;
@@ -157,7 +161,7 @@ static void check(void *ctx)
 	if (!desired_fresh(sc->desired) || llabs(clock.ahead_us) > ACME_SKEW_S * 1000000LL)
 		return;
 	clean_up(sc, s, now_s);
-	if (!*sc->config->acme_directory || offer_any(sc, s, now_s, false))
+	if (sc->job.poll || !*sc->config->acme_directory || offer_any(sc, s, now_s, false))
 		return;
 	if (env_now(env) >= sc->survey_ns && offer_any(sc, s, now_s, true))
 		sc->survey_ns = env_now(env) + ACME_SURVEY_S * ENV_SEC;
@@ -179,6 +183,7 @@ void site_certificates_stop(struct site_certificates *sc)
 	if (!sc->requests)
 		return;
 	env_timer_cancel(env_uv_env(sc->requests->env), &sc->timer);
+	worker_job_abandon(&sc->job);
 	desired_unwatch(&sc->watch);
 	desired_update_cancel(&sc->cleanup);
 	free(sc->requests->certificates);

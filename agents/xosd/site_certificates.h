@@ -1,19 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Reports the problem site_certificate, and starts the orders that are due on this machine, and
- * its queries of renewal windows. xosd cannot run programs, so it writes ACME_JOB_FILE, for which
- * "frontd --sites" runs xosctl.
+ * its queries of renewal windows. The worker runs them, one at a time.
  */
 #ifndef _XOS_XOSD_SITE_CERTIFICATES_H
 #define _XOS_XOSD_SITE_CERTIFICATES_H
 
+#include <frontends/control/worker/worker.h>
 #include <grid/desired/desired.h>
 
-/* The caller zeroes it and sets the first three fields. The list is &requests.certificates. */
+/* The caller zeroes it and sets the first four fields. The list is &requests.certificates. */
 struct site_certificates {
 	const struct xosd_config *config;
 	struct desired *desired;
 	struct requests *requests;
+	struct worker *worker;
+	struct worker_job job;
 	struct env_timer timer;
 	struct desired_watch watch;
 	struct desired_update cleanup;

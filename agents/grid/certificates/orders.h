@@ -16,8 +16,7 @@
 #define ACME_ACCOUNT_KIND    "secret-acme-account"
 /* By token: the key authorization. */
 #define ACME_CHALLENGE_KIND  "acme-challenge"
-/* In the run directory: an acme-job, and a line for each key authorization. */
-#define ACME_JOB_FILE	     "acme-job"
+/* In the run directory: a line for each key authorization. */
 #define ACME_CHALLENGES_FILE "acme-challenges"
 
 #define ACME_LEASE_S	   300ULL

@@ -35,11 +35,11 @@ spawn on m1 site renew shop.test force >/dev/null
 renewal=$!
 wait_until 120 certificate shop.test .ordering
 first=$(certificate shop.test .ordering | tr -d '"')
-unit_stop "$first" sites
-holds "another member repeats the order of a stopped frontd" \
-	wait_until 60 certificate shop.test ".ordering and .ordering != \"$first\" and .attempts == 1"
-unit_start "$first" sites
-wait_until 60 fetch -H 'Host: shop.test' http://$vip/
+job=$(pgrep -P "$(pgrep -P "$(pgrep -P "${pid[$first.xosd]}")")")
+kill -TERM -- "-$job"
+holds "an order that is stopped is repeated at once" \
+	wait_until 60 eval "[ ! -e /proc/$job ] && certificate shop.test '.ordering and .attempts == 1'"
+is "$(find orders -mindepth 1 -maxdepth 1 | wc -l)" 1 "only the new one has a directory"
 kill -CONT "${pid[cl.pebble]}"
 holds "and completes it" wait $renewal
 

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <common/daemon/conf/names.h>
+#include <common/env/level.h>
 #include <common/secure/file.h>
 #include <common/secure/pki/lifetime.h>
 
@@ -176,7 +177,7 @@ static int order(const struct wire_acme_job *job, const struct desired_state *s,
 	if (!why) {
 		acme_succeed(s, r, c.expires_s, ended_s);
 	} else if (uacme_stopped()) {
-		why = "frontd is stopping; another member repeats the order";
+		why = "it was stopped, and is repeated";
 		acme_release(r);
 	} else {
 		acme_fail(r, scratch_printf("on %s: %s", scratch_text(r->machine), why));
@@ -223,22 +224,18 @@ static int survey(const struct wire_acme_job *job, const struct desired_state *s
 	return EXIT_OK;
 }
 
-/* A job that is out of date is no error: xosd writes it again for as long as an order is due. */
-static int run_job(void)
+/* A job that is out of date is no error: xosd starts another for as long as an order is due. */
+int certificate_run_job(struct bytes encoded)
 {
-	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
 	const struct desired_state *s;
 	struct wire_acme_record r;
 	struct wire_acme_job job;
-	struct secure_blob file;
 	struct site site;
 	uint64_t version, begun_s;
 	int status;
 
-	if (secure_file_read(secure_path(path, xosctl.run_dir, ACME_JOB_FILE), true, &file, reason))
-		return fail(EXIT_REFUSED, "no order is due for this user: %s", reason);
-	if (wire_acme_job_decode(bytes_of(scratch_adopt(file.data), file.len), &job))
-		return fail(EXIT_REFUSED, "%s is damaged", path);
+	if (wire_acme_job_decode(encoded, &job))
+		return fail(EXIT_REFUSED, "cannot decode the order of a certificate");
 	status = desired_read_latest(&s);
 	if (status != EXIT_OK)
 		return status;
@@ -256,6 +253,21 @@ static int run_job(void)
 	acme_begin(s, &r, scratch_printf("%s", desired_local_machine()), begun_s);
 	status = store(scratch_text(job.name), &r, bytes_str(""), &version, begun_s + ACME_SKEW_S);
 	return status || !version ? status : order(&job, s, &r, version);
+}
+
+/* Until the agents are restarted after an upgrade, frontd of 0.4.0 runs this for a file of its xosd. */
+static int renew_due(void)
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
+	struct secure_blob file;
+	struct client *xosd;
+	int status = agent_open(AGENT_XOSD, &xosd);
+
+	if (status != EXIT_OK || agent_level(AGENT_XOSD) >= FEATURE_LEVEL_0_5)
+		return status;
+	if (secure_file_read(secure_path(path, xosctl.run_dir, "acme-job"), true, &file, reason))
+		return fail(EXIT_REFUSED, "no order is due for this user: %s", reason);
+	return certificate_run_job(bytes_of(scratch_adopt(file.data), file.len));
 }
 
 static int await_order(const struct site *site)
@@ -286,7 +298,7 @@ static int await_order(const struct site *site)
 	progress_clear();
 	return fail(
 		EXIT_TIMEOUT,
-		"the request is stored, but no member has run the order yet; check \"xosctl vip show\" and frontd-sites.service");
+		"the request is stored, but no member has run the order yet; check \"xosctl vip show\" and the logs of xosd");
 }
 
 static int request_order(const struct desired_state *s, const char *name, bool force)
@@ -323,7 +335,7 @@ int site_renew(struct args *args)
 	if (!word)
 		return fail(EXIT_SYNTAX, "a host name is expected");
 	if (!strcmp(word, "due"))
-		return args_end(args) ?: run_job();
+		return args_end(args) ?: renew_due();
 	status = site_take_name(word, name) ?: args_end(args) ?: desired_read_latest(&s);
 	if (status != EXIT_OK)
 		return status;

@@ -7,7 +7,7 @@
 
 #include "xosctl.h"
 
-/* With this variable set, xosctl is the hook of uacme. Its value is the run directory. */
+/* With this variable set, the program is the hook of uacme. Its value is the run directory. */
 #define UACME_HOOK_ENV "XOS_UACME_HOOK"
 
 /* certificates.c */
@@ -16,6 +16,8 @@
 void certificate_print_site(const struct desired_state *s, const struct site *site);
 void certificate_print_port(const struct desired_state *s, struct xos_addr vip, uint16_t port);
 int site_renew(struct args *args);
+/* Carry out an encoded acme-job. */
+int certificate_run_job(struct bytes encoded);
 
 /* uacme.c */
 

@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <ftw.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -24,8 +25,8 @@
 #define SETTLE_S   3
 #define OUTPUT_MAX 8192
 #define HOOK_TRIES 5
-/* After SIGTERM, the time to store the result. frontd waits for it. */
-#define STOP_S	   30
+/* After SIGTERM, the time to store the result. xosd may be gone, and its restart waits for this. */
+#define STOP_S	    3
 /* For commands that order nothing. */
 #define QUERY_S	    30
 /* An order ends this long after the loss of its lease. */
@@ -192,11 +193,22 @@ static int remove_one(const char *path, const struct stat *st, int type, struct 
 	return remove(path);
 }
 
+/* After an upgrade has replaced the program, this is the new one. */
+static const char *own_path(void)
+{
+	char *path = scratch_alloc(PATH_MAX), *suffix;
+
+	if (readlink("/proc/self/exe", path, PATH_MAX - 1) > 0 &&
+	    (suffix = strstr(path, " (deleted)")))
+		*suffix = '\0';
+	return path;
+}
+
 /* Return: false without a temporary directory. Otherwise session_end() must follow. */
 static bool session_begin(struct uacme *u, struct bytes directory, uint64_t limit_s)
 {
 	*u = (struct uacme){ .directory = scratch_text(directory),
-			     .hook = scratch_adopt(realpath("/proc/self/exe", NULL)),
+			     .hook = own_path(),
 			     .deadline = time(NULL) + (time_t)limit_s };
 	u->dir = mkdtemp(scratch_printf("%s/xos-acme.XXXXXX", getenv("TMPDIR") ?: "/tmp"));
 	return u->dir;

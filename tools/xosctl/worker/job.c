@@ -18,6 +18,7 @@
 #include "failure.h"
 #include "scratch.h"
 #include "stream.h"
+#include "vip/certificates.h"
 
 constexpr unsigned int DUTY_TIMEOUT_MS = 60'000;
 
@@ -140,6 +141,9 @@ static int dispatch(const struct job *job, struct wire_operation_result *result)
 	case WIRE_OPERATION_JOB_KIND_BACKUP:
 		begin_duty();
 		return backup_run_here(false);
+	case WIRE_OPERATION_JOB_KIND_CERTIFICATE:
+		dup2(STDERR_FILENO, STDOUT_FILENO);
+		return certificate_run_job(job->m.request);
 	default:
 		return fail(EXIT_REFUSED, "the worker does not know this job; restart xosd");
 	}

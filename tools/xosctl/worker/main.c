@@ -22,6 +22,7 @@
 
 #include "backup/scheduled.h"
 #include "job.h"
+#include "vip/certificates.h"
 
 constexpr int RESTART_MS = 1000;
 
@@ -106,6 +107,8 @@ int main(int argc, char **argv)
 	char reason[PRIVS_REASON_MAX];
 	struct privs privs;
 
+	if (getenv(UACME_HOOK_ENV))
+		return uacme_hook(&(struct args){ argc - 1, argv + 1 });
 	if (argc == 2 && !strcmp(argv[1], "--version")) {
 		version_print(WORKER_PROGRAM);
 		return EXIT_OK;

@@ -10,14 +10,14 @@ unset {https,all}_proxy {HTTPS,ALL}_PROXY
 mkdir "$XOS_TMP"/{bin,cl,orders}
 certificate_make pebble IP:198.51.100.2,IP:127.0.0.1
 
-# As under its unit, frontd has a system-call filter and a read-only run directory. It trusts Pebble.
-# The mounts are private, because "ip netns exec" makes a mount namespace.
-install /dev/stdin "$XOS_TMP/bin/frontd" <<-SH
+# As under its unit, xosd and its worker have a system-call filter. They trust Pebble.
+# The mount is private, because "ip netns exec" makes a mount namespace.
+install /dev/stdin "$XOS_TMP/bin/xosd" <<-SH
 	#!/bin/sh -e
+	[ \$# = 2 ] || exec "$XOS_BIN/xosd" "\$@"
 	mount --bind "$XOS_TMP/pebble.pem" /etc/ssl/certs/ca-certificates.crt
-	mount --bind -o ro "\${2%/run/*}" "\${2%/run/*}"
 	TMPDIR=$XOS_TMP/orders exec /usr/bin/python3 -IS "$XOS_TOP/tools/testing/host/lib/unit_filter.py" \
-		"$XOS_TOP/agents/frontd/frontd.service" "$XOS_BIN/frontd" "\$@"
+		"$XOS_TOP/agents/xosd/xosd.service" "$XOS_BIN/xosd" "\$@"
 SH
 PATH=$XOS_TMP/bin:$PATH
 
