@@ -58,7 +58,6 @@ install-agents: agents
 	$(INSTALL_DATA) tools/monitoring/alerts.yml $(D)$(datadir)/xos/alerts.yml
 	$(INSTALL_DATA) agents/xosd/xos.sysusers $(D)$(sysusersdir)/xos.conf
 	$(INSTALL_DATA) agents/xosd/xos.tmpfiles $(D)$(prefix)/lib/tmpfiles.d/xos.conf
-	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-restore.service >$(D)$(unitdir)/xos-restore.service
 	$(INSTALL_BIN) $(O)/bin/xos-runner $(D)$(sbindir)/xos-runner
 	$(INSTALL_BIN) $(O)/bin/xos-uplink $(D)$(sbindir)/xos-uplink
 	sed 's,/usr/sbin,$(sbindir),' agents/vnode/runner/xos-runner.service >$(D)$(unitdir)/xos-runner.service
@@ -81,7 +80,6 @@ uninstall:
 	rm -f $(D)$(compdir)/xosctl $(D)$(sysusersdir)/xos.conf
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
-	rm -f $(D)$(unitdir)/xos-restore.service
 	rm -f $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	rm -f $(INSTALLED_MAN)
 	rm -f $(D)$(sbindir)/xos-runner $(D)$(sbindir)/xos-uplink $(D)$(unitdir)/xos-runner.service

@@ -40,6 +40,8 @@ definitions:
         doc: Make, upload or delete this machine's scheduled backups, if that is due.
       - name: certificate
         doc: Carry out the acme-job in the request.
+      - name: rebuild
+        doc: Restore the backup that "xosctl init from" has left in the data directory, which the request names.
   - name: operation-uploads-max
     type: const
     value: 240

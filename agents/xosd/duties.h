@@ -6,14 +6,17 @@
 #include <frontends/control/worker/worker.h>
 #include <grid/desired/desired.h>
 
-/* The caller zeroes it and sets the first three fields. */
+/* The caller zeroes it and sets the first four fields. */
 struct duties {
 	struct env *env;
 	struct desired *desired;
 	struct worker *worker;
+	const char *data_dir;
 	uint64_t backup_period_ns;
 	struct env_timer backup_timer;
 	struct worker_job backup;
+	struct env_timer rebuild_timer;
+	struct worker_job rebuild;
 };
 
 void duties_start(struct duties *d);

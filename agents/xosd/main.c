@@ -455,7 +455,7 @@ static void services_run(void *ctx)
 	trim_start(&x->trim, env_uv_env(x->agent.env));
 }
 
-/* "xosctl init resume" locks the directory while it runs. */
+/* The job of the worker, or "xosctl init resume", locks the directory while it runs. */
 static enum local_restore restore_state(void *ctx)
 {
 	const struct xosd *x = ctx;
@@ -630,7 +630,8 @@ static int setup_operations(struct xosd *x)
 	x->requests.operations = &x->operations;
 	x->duties = (struct duties){ .env = env_uv_env(x->agent.env),
 				     .desired = x->agent.desired,
-				     .worker = &x->worker };
+				     .worker = &x->worker,
+				     .data_dir = x->config.agent.data_dir };
 	duties_start(&x->duties);
 	return err ? agent_fail_errno(WORKER_PROGRAM, err) : 0;
 }

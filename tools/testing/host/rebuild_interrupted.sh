@@ -11,9 +11,12 @@ found() { on 2 init from "$XOS_TMP/backup" machine m2 listen "$(address 2)" conf
 problem() { on 2 -j status | jq -r '.problems[]? | select(.name == "backup") | .text'; }
 reported() { problem | grep -c 'no process is restoring.*init resume' >/dev/null; }
 quiet() { on 2 -j status | jq_true 'all(.problems[]?; .name != "backup")' >/dev/null; }
-restorer() { pgrep -o -f "^xosctl init resume config $g/$1/xosd.conf"; } # machine
+restorer() { pgrep -P "$(pgrep -P "$(pgrep -P "${pid[$1.xosd]}")")" 2>/dev/null; } # machine
+locked() { ! flock -n "$g/$1/data/pending-restore" true; }                          # machine
+start_without_worker() { PATH=$XOS_TMP/bin:$PATH agent_start "$1"; }                # machine
 
 grid_built
+install -Dt "$XOS_TMP/bin" "$XOS_BIN/xosd"
 machine_init 1 replicas 1
 wait_until 90 on 1 key put k saved
 on 1 backup "$XOS_TMP/backup" >/dev/null
@@ -21,13 +24,17 @@ agent_stop 1
 
 machine_files 2
 found replicas 3 &>/dev/null
-wait_until 30 restorer 2 >/dev/null || bail "no restore was started"
 agent_start 2
+wait_until 60 locked 2 || bail "no restore was started"
 wait_until 60 on 2 status >/dev/null
 # Longer than the interval of the check.
 sleep 12
 run_ok "a restore that waits for more machines is not reported as missing" quiet
-kill -KILL "$(restorer 2)"
+kill -KILL -- "-$(restorer 2)"
+wait_until 30 eval '! locked 2'
+run_ok "a job that is killed is started again" wait_until 60 locked 2
+agent_stop 2
+start_without_worker 2
 run_fail_with 'not restored yet.*init resume' "a repeated init names the missing step" found
 run_ok "and so does status" wait_until 60 reported
 join_line=$(on 2 -j invite config "$g/2/xosd.conf" | jq -r .join)
@@ -66,14 +73,15 @@ for m in 2 3 4; do agent_stop $m; done
 
 machine_files 5
 on 5 init from "$XOS_TMP/backup" machine m5 listen "$(address 5)" config "$g/5/xosd.conf" replicas 1 &>/dev/null
-wait_until 30 eval "! flock -n $g/5/data/pending-restore true" || bail "no restore was started"
-hung=$(restorer 5)
+spawn xosctl init resume config "$g/5/xosd.conf" &>/dev/null
+hung=$!
+wait_until 30 locked 5 || bail "no restore was started"
 kill -STOP "$hung"
 agent_start 5
 not_begun() { on 5 status | grep -c 'm5 has not finished.*reported no progress' >/dev/null; }
 run_ok "a restore that hangs before it begins is reported" wait_until 60 not_begun
-kill -KILL "$hung"
-run_ok "init resume restores the backup" on 5 init resume config "$g/5/xosd.conf"
+stop "$hung" KILL
+run_ok "the worker then restores the backup" wait_until 90 test ! -e "$g/5/data/pending-restore"
 is "$(on 5 key get k)" saved "with its keys"
 run_ok "and ends the report" on 5 backup "$XOS_TMP/partial" strict
 seq -f 'key put z%05g saved' 3000 >"$XOS_TMP/batch"
@@ -86,8 +94,6 @@ agent_stop 5
 
 machine_files 6
 on 6 init from "$XOS_TMP/backup" machine m6 listen "$(address 6)" config "$g/6/xosd.conf" &>/dev/null
-wait_until 30 restorer 6 >/dev/null || bail "no restore was started"
-kill -KILL "$(restorer 6)"
 on 6 init resume config "$g/6/xosd.conf" &>"$XOS_TMP/resumed" &
 resuming=$!
 wait_until 60 grep -q 'waiting until the grid serves' "$XOS_TMP/resumed"
@@ -98,9 +104,7 @@ matches "$? $(tail -1 "$XOS_TMP/resumed")" '^2 .*incomplete.*init abandon' "a re
 # The restore stops at a request in the middle of the keys, and continues after it was abandoned.
 machine_files 7
 on 7 init from "$XOS_TMP/large" machine m7 listen "$(address 7)" config "$g/7/xosd.conf" replicas 1 &>/dev/null
-wait_until 30 restorer 7 >/dev/null || bail "no restore was started"
-kill -KILL "$(restorer 7)"
-agent_start 7
+start_without_worker 7
 wait_until 90 on 7 key put probe 1
 ASAN_OPTIONS=detect_leaks=0 spawn strace -f -o "$XOS_TMP/trace" -e trace=sendto -e inject=sendto:signal=STOP:when=30 \
 	"$XOS_BIN/xosctl" init resume config "$g/7/xosd.conf" &>"$XOS_TMP/resumed"

@@ -294,12 +294,13 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 	if (!s->from)
 		print_text(
 			"Once it serves, save the key for the secrets in its backups: xosctl backup key export FILE\n");
-	status = setup_start(s) ?: rebuild_start(s);
-	if (status == EXIT_OK)
+	status = setup_start(s);
+	if (status == EXIT_OK) {
+		rebuild_announce(s);
 		print_growth((unsigned int)s->config.replicas);
-	if (status == EXIT_OK)
 		status = local_load(&l, s->config.agent.credentials) ?:
 				 print_join_line(s, g, &l, a->key);
+	}
 	local_close(&l);
 	print_close_object();
 	print_nl();

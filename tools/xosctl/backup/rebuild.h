@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * "init from BACKUP". A new grid stores nothing until enough machines have joined, so init only
- * restores the authority, and copies the verified, decrypted backup into REBUILD_DIR. "init resume",
- * started in the background, restores each file when it can, and then deletes it.
+ * restores the authority, and copies the verified, decrypted backup into REBUILD_DIR. The worker
+ * restores each file when it can, and then deletes it. "init resume" waits for that, or does it itself.
  *
  * Functions that return int print their error and return an exit status.
  */
@@ -28,9 +28,11 @@ int rebuild_discard(const struct setup *s);
 /* The command that resumes the restore on this machine, for messages. */
 const char *rebuild_resume_command(const struct setup *s);
 
-/* After xosd was started: start "init resume", unless systemd has done so. */
-int rebuild_start(const struct setup *s);
+/* With "from": print what happens next. */
+void rebuild_announce(const struct setup *s);
 
+/* Wait for any process that restores the copy in @data_dir, and restore what is left. */
+int rebuild_run(const char *data_dir);
 int rebuild_resume(struct args *args);
 int rebuild_abandon(struct args *args);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * init resume: restore the copy that "init from" has left in the data directory. Each step can be
+ * Restores the copy that "init from" has left in the data directory. Each step can be
  * repeated, and runs in a child process, so that it has new connections after an agent's restart.
  */
 #include "rebuild.h"
@@ -267,7 +267,7 @@ static int load_state(struct resume *r)
 		     EXIT_OK;
 }
 
-/* This is no error: systemd runs the command on every machine. */
+/* This is no error: the worker may have finished. */
 static void report_nothing_pending(void)
 {
 	const struct desired_state *state = desired_peek(false);
@@ -280,25 +280,17 @@ static void report_nothing_pending(void)
 			e->name);
 }
 
-static int resume(const struct setup *s)
+int rebuild_run(const char *data_dir)
 {
-	const struct xosctl options = xosctl;
 	struct resume r = { .saved = NULL };
 	int status = EXIT_OK;
 
-	if (!setup_has_data(s) && errno == ENOENT)
-		return fail(
-			EXIT_REFUSED,
-			"this machine has no grid, so there is nothing to resume; if \"xosctl init "
-			"from\" has failed, run it again");
-	r.dir = open(secure_path(r.path, s->config.agent.data_dir, REBUILD_DIR),
+	r.dir = open(secure_path(r.path, data_dir, REBUILD_DIR),
 		     O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (r.dir < 0 && errno != ENOENT)
 		return fail(EXIT_REFUSED, "%s: %s", r.path, strerror(errno));
 	if (r.dir < 0) {
-		xosctl.run_dir = s->config.agent.run_dir;
 		report_nothing_pending();
-		xosctl = options;
 		return EXIT_OK;
 	}
 	if (flock(r.dir, LOCK_EX | LOCK_NB)) {
@@ -306,7 +298,6 @@ static int resume(const struct setup *s)
 			"waiting for the running restore; \"xosctl status\" shows its progress");
 		status = committed(&r, flock(r.dir, LOCK_EX));
 	}
-	xosctl.run_dir = s->config.agent.run_dir;
 	xosctl.timeout_ms = (unsigned int)max_u64(xosctl.timeout_ms, TIMEOUT_MS);
 	print_options.json = false;
 	if (status == EXIT_OK && is_pending(&r, REBUILD_STATE))
@@ -315,7 +306,6 @@ static int resume(const struct setup *s)
 		status = check_finished(&r);
 	if (status == EXIT_OK && is_pending(&r, REBUILD_DONE))
 		status = committed(&r, stream_remove_tree(r.path));
-	xosctl = options;
 	free(r.saved);
 	close(r.dir);
 	if (status == EXIT_OK && r.lacks)
@@ -326,11 +316,24 @@ static int resume(const struct setup *s)
 
 int rebuild_resume(struct args *args)
 {
+	const struct xosctl options = xosctl;
 	static struct setup s;
+	int status;
 
 	if (xosctl.batch)
 		return fail(EXIT_SYNTAX, "'init resume' cannot be part of a batch");
-	return setup_begin(&s, args, "[ config FILE ]") ?: resume(&s);
+	status = setup_begin(&s, args, "[ config FILE ]");
+	if (status != EXIT_OK)
+		return status;
+	if (!setup_has_data(&s) && errno == ENOENT)
+		return fail(
+			EXIT_REFUSED,
+			"this machine has no grid, so there is nothing to resume; if \"xosctl init "
+			"from\" has failed, run it again");
+	xosctl.run_dir = s.config.agent.run_dir;
+	status = rebuild_run(s.config.agent.data_dir);
+	xosctl = options;
+	return status;
 }
 
 /* *@out is NULL after an error, or after a notice that there is none. */
@@ -376,19 +379,6 @@ int rebuild_abandon(struct args *args)
 	return EXIT_OK;
 }
 
-/* The process must not keep the pipes of the caller's script open. */
-static int detach(const void *config)
-{
-	pid_t pid = setsid() < 0 ? -1 : fork();
-
-	if (!pid && dup2(STDOUT_FILENO, STDERR_FILENO) >= 0) {
-		closefrom(STDERR_FILENO + 1);
-		execl("/proc/self/exe", "xosctl", "init", "resume", "config", (const char *)config,
-		      (char *)NULL);
-	}
-	return pid > 0 ? EXIT_OK : fail(EXIT_REFUSED, "%s", strerror(errno));
-}
-
 const char *rebuild_resume_command(const struct setup *s)
 {
 	if (!strcmp(s->path, XOSD_CONFIG_PATH))
@@ -396,19 +386,12 @@ const char *rebuild_resume_command(const struct setup *s)
 	return scratch_printf("xosctl init resume config %s", s->path);
 }
 
-int rebuild_start(const struct setup *s)
+void rebuild_announce(const struct setup *s)
 {
-	struct child c = { .in = NULL };
-
 	if (!s->from)
-		return EXIT_OK;
-	/* xosd.service starts xos-restore.service. */
-	if (!setup_has_units(s) && child_call(&c, detach, s->path))
-		return fail(EXIT_REFUSED, "cannot start the restore: %s; run \"%s\"", c.error,
-			    rebuild_resume_command(s));
+		return;
 	print_string(PRINT_ANY, "from", "The backup %s is verified. ", s->from);
 	print_text("It is restored as soon as the grid serves; \"%s\" waits for that. "
 		   "Keep the machines of the old grid off.\n",
 		   rebuild_resume_command(s));
-	return EXIT_OK;
 }

@@ -14,6 +14,7 @@
 #include <vnode/runner/loop.h>
 
 #include "agent.h"
+#include "backup/rebuild.h"
 #include "backup/scheduled.h"
 #include "failure.h"
 #include "scratch.h"
@@ -144,6 +145,8 @@ static int dispatch(const struct job *job, struct wire_operation_result *result)
 	case WIRE_OPERATION_JOB_KIND_CERTIFICATE:
 		dup2(STDERR_FILENO, STDOUT_FILENO);
 		return certificate_run_job(job->m.request);
+	case WIRE_OPERATION_JOB_KIND_REBUILD:
+		return rebuild_run(scratch_text(job->m.request));
 	default:
 		return fail(EXIT_REFUSED, "the worker does not know this job; restart xosd");
 	}
