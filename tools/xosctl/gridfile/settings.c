@@ -160,12 +160,11 @@ static int check_remote_schedule(const struct desired_state *state, struct bytes
 	if (!backups_schedule(state, &was))
 		was = (struct wire_backup_schedule){ .directory = bytes_str(BACKUP_DIRECTORY) };
 	if (!wire_set_decode(&wire_backup_schedule_set, value, &is) &&
-	    bytes_eq(is.directory, was.directory) &&
-	    (!is.upload.len || bytes_eq(is.upload, was.upload)))
+	    bytes_eq(is.directory, was.directory) && bytes_eq(is.upload, was.upload))
 		return EXIT_OK;
 	return fail(
 		EXIT_REFUSED,
-		"'dir' and 'upload' cannot be set over HTTP; run \"xosctl backup schedule\" on a machine");
+		"'dir' and 'upload' cannot be changed over HTTP; run \"xosctl backup schedule\" on a machine");
 }
 
 static int plan_backup(struct plan *p, const struct doc *t)

@@ -18,6 +18,7 @@
 #include "cmd/cmd.h"
 #include "identity/deletion.h"
 #include "identity/user.h"
+#include "inputs.h"
 #include "large.h"
 
 #define WIDENS "WIDENS its access to that of @client or @operator"
@@ -260,6 +261,10 @@ static void plan_deletion(struct plan *p, const struct desired_entry *user)
 
 	s->effect = "revokes its credentials permanently";
 	s->upload = record_issued;
+	if (inputs.remote)
+		fprintf(stderr,
+			"Warning: any certificates of %s from \"vo issue\" stay valid; revoke them with \"xosctl vo revoke %s\".\n",
+			user->name, user->name);
 }
 
 static int plan_users(struct plan *p, const struct doc *t)
