@@ -45,7 +45,8 @@ is "$(inside 'cd /var/db; stat -c %U . first own; cat /usr/old/file first own' |
 	"a restart keeps the volume and its owners, and resets the rest"
 matches "$(inside 'chmod u+s /var/db/first; cat /proc/self/uid_map')" '^ *0 1879048192 ' "its users are none of the machine's"
 ctl 0 vnode export db exported >/dev/null
-is "$(stat -c %u exported/{first,own} | xargs)$(find exported -perm -u+s)" "0 999" "an export has the image's IDs, without set-user-ID bits"
+is "$(stat -c %u exported/{first,own} | xargs)$(find exported -perm -u+s) $(stat -c %a exported)" "0 999 700" \
+	"an export has the image's IDs, no set-user-ID bits, and a private directory"
 ctl 0 vnode run copy image ./images:db data /d from exported size 32M port 80 listen off -- httpd -f >/dev/null
 is "$(ctl 0 vnode exec copy -- stat -c %U /d/{first,own} </dev/null | xargs)" "root app" "and 'from' keeps them"
 

@@ -70,6 +70,7 @@ static int copy_mounted(FILE *image, const char *point, const char *dir, enum di
 {
 	bool into_image = direction != EXPORT, owned;
 	char device[LOOP_PATH_MAX], data[PATH_MAX + sizeof(LOOP_DATA_DIR)];
+	struct stat target;
 
 	snprintf(data, sizeof(data), "%s/" LOOP_DATA_DIR, point);
 	if (unshare(CLONE_NEWNS) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) ||
@@ -80,6 +81,9 @@ static int copy_mounted(FILE *image, const char *point, const char *dir, enum di
 			    "cannot mount an image of the volume on a loop device: %m");
 	if (!into_image)
 		shift_owners(data, false);
+	/* cp gives the target the mode of its source, which may be open to all accounts. */
+	if (!into_image && (stat(dir, &target) || chmod(data, target.st_mode & ALLPERMS)))
+		return fail(EXIT_REFUSED, "%s: %m", dir);
 	if (TOOL("cp", "-aHT", "--", into_image ? dir : data, into_image ? data : dir))
 		return fail(
 			EXIT_REFUSED,
