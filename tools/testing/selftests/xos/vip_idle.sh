@@ -25,8 +25,9 @@ on m1 vip add $vip port 80 server sites option timeout=86400 nowait >/dev/null
 on m1 site add idle.test vip $vip server 127.0.0.1:8080 nowait
 run_ok "the site is served" wait_until 120 fetch -H 'Host: idle.test' http://$vip/who
 
-# Their keepalives alone are more packets than an emulated debug kernel can handle.
-count=$(($(scaled 50000) / XOS_SLOWDOWN))
+count=$(scaled 50000)
+# Keepalive timers expire together. An emulated debug kernel takes so long for thousands that RCU reports a stall.
+[ "${XOS_KERNEL:-}" != debug ] || count=500
 holds "$count connections stay open, and are served" ns cl python3 -IS - $vip "$count" <<'PY'
 import select, socket, sys
 
