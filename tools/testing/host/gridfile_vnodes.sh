@@ -95,7 +95,11 @@ interrupt true
 holds "a bad change is undone although apply was killed" wait_until 120 program_is 0 app '.state == "running" and .command[0] != "sh"'
 is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 history | grep -c later)" "No changes. 0" "steps that never began are not recorded"
 interrupt crash
-holds "the next job reports the failure of that step" wait_until 120 ended failed
+# The copy of another machine may still end with the previous operation, which has failed too.
+id=$(ctl 0 -j operation | jq -r '.[-1].id')
+has_failed() { ctl "$1" -j operation | jq_true ".[-1] | (.id | tostring) == \"$id\" and .state == \"failed\""; }
+holds "the next job reports the failure of that step" wait_until 120 has_failed 1
+wait_until 120 has_failed 2
 matches "$(ctl 2 operation | tail -n 2)" 'failed .program app.*does not start' "on every machine"
 is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 history | grep -c later)" "No changes. 0" "and begins no other"
 matches "$(edited apply s/python3/absent/ 2>&1; echo $?)" $'previous command.*\nCorrect the cause.*2$' "a change that fails is undone, and no other one is claimed"
