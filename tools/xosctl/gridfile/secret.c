@@ -96,11 +96,6 @@ struct users {
 	uint64_t seconds;
 };
 
-static bool is_failing(const struct remote *r)
-{
-	return r->status.failures && r->status.state != WIRE_PROG_STATE_RUNNING;
-}
-
 static void add_user(struct users *u, const char *name, const struct wire_prog_spec *spec,
 		     const struct wire_deploy_secret_trial *earlier)
 {
@@ -110,7 +105,7 @@ static void add_user(struct users *u, const char *name, const struct wire_prog_s
 	fields_add(&u->all, PROGRAM_KIND, name);
 	*SCRATCH_PUSH(&u->versions) = r.status.version;
 	/* A program that fails already must not keep the secret from being replaced. */
-	if (!secret_trial_awaits(earlier, name) && (!known || is_failing(&r)))
+	if (!secret_trial_awaits(earlier, name) && (!known || program_is_failing(&r.status)))
 		return;
 	buf_append(&u->working, name, strlen(name) + 1);
 	u->seconds = max_u64(u->seconds, spec_stop_timeout(spec) +
@@ -221,19 +216,6 @@ static int await_programs(const struct fields *programs)
 	return status;
 }
 
-/* Until then, the next value would get no trial. */
-static void await_recovery(const struct users *users)
-{
-	const char *names = (const char *)users->working.data;
-
-	for (size_t at = 0; at < users->working.len; at += strlen(names + at) + 1) {
-		struct remote r = { .name = bytes_str(names + at) };
-
-		for (int i = 0; i < VERDICT_POLLS && !remote_status(&r) && is_failing(&r); i++)
-			usleep(POLL_US);
-	}
-}
-
 /* The program that has failed runs again by now, but its definition has the reason. */
 static int report_undone(const struct desired_change *c, const struct users *users)
 {
@@ -265,10 +247,7 @@ static int await_change(const struct desired_change *c, bool tried, const struct
 	failure_options.context = tried ? "with the new value" : "the secret is stored";
 	status = await_programs(&users->all);
 	failure_options.context = NULL;
-	if (!tried || await_verdict(c))
-		return status;
-	await_recovery(users);
-	return report_undone(c, users);
+	return !tried || await_verdict(c) ? status : report_undone(c, users);
 }
 
 static int try_change(void *ctx)

@@ -128,6 +128,8 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 int program_run(struct remote *r, struct definition *d);
 /* Delete the program if it has the group of @r. */
 int program_discard(const struct remote *r);
+/* Has its present definition failed? Right after an undo, the failures are still those of the undone one. */
+bool program_is_failing(const struct wire_prog_status *s);
 /* Is it a program whose primary has no definition? Prints nothing. */
 bool program_is_unfinished(struct remote *r);
 /* Delete what an interrupted creation or restore has left, unless it is still in progress. */

@@ -152,6 +152,11 @@ int program_discard(const struct remote *r)
 	return vnode_discard(r->name, true, r->group);
 }
 
+bool program_is_failing(const struct wire_prog_status *s)
+{
+	return s->failures && s->started >= s->version && s->state != WIRE_PROG_STATE_RUNNING;
+}
+
 bool program_is_unfinished(struct remote *r)
 {
 	bool unfinished;
@@ -512,7 +517,7 @@ static struct bytes working_spec(const struct wire_prog_status *s, struct wire_p
 	if (old.has_fallback)
 		return scratch_copy(old.fallback);
 	old.has_confirms = old.has_undone = old.has_tried = old.stopped = old.shares_ports = false;
-	if ((s->failures && s->state != WIRE_PROG_STATE_RUNNING) || wire_prog_spec_encode(&old, &b))
+	if (program_is_failing(s) || wire_prog_spec_encode(&old, &b))
 		return bytes_str("");
 	return buf_bytes(&b);
 }
