@@ -160,7 +160,7 @@ static struct found_list list_of(struct join *j, struct found_piece *pieces)
 static int choose(struct join *j)
 {
 	struct found_piece *pieces = calloc(j->w->n / FOUND_PIECE + 1, sizeof(*pieces));
-	struct found **ranked = calloc(j->w->n, sizeof(struct found *));
+	struct found **ranked = calloc(j->w->n + 1, sizeof(struct found *));
 	struct directory_op *op = j->w->op;
 	int err = pieces && ranked ? 0 : -ENOMEM;
 

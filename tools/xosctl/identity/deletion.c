@@ -91,7 +91,7 @@ static int stage_issued(struct update *u, struct user_view view, const char *nam
 	int status = inputs_submitted() ? EXIT_OK : find_issued(name, &ids);
 	struct xos_id id;
 
-	for (size_t at = 0; at + XOS_ID_LEN <= ids.len; at += XOS_ID_LEN) {
+	for (size_t at = 0; ids.data && at + XOS_ID_LEN <= ids.len; at += XOS_ID_LEN) {
 		memcpy(id.b, ids.data + at, XOS_ID_LEN);
 		if (!user_view_revoked(view, &id))
 			*SCRATCH_PUSH(u) = (struct desired_change){
