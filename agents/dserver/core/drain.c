@@ -49,15 +49,21 @@ static void drain_close(void *arg, const struct dserver_conn *conn, bool movable
 	v->d->stats.closed++;
 }
 
+static bool is_overdue(const struct vip *v)
+{
+	const struct group_member *self = group_find_addr(&v->group, &v->d->c.self);
+
+	return self && self->deadline_s &&
+	       env_now(v->d->c.env) - v->drain.begun_ns >= self->deadline_s * ENV_SEC;
+}
+
 /* Connections are closed when a whole round that began after the deadline has moved none. */
 static void drain_deadline(struct vip *v)
 {
-	const struct group_member *self = group_find_addr(&v->group, &v->d->c.self);
 	struct drain *r = &v->drain;
 	bool stuck = r->overdue && r->failed >= r->n && r->info.left;
 
-	r->overdue = self && self->deadline_s &&
-		     env_now(v->d->c.env) - r->begun_ns >= self->deadline_s * ENV_SEC;
+	r->overdue = is_overdue(v);
 	if (stuck && r->overdue)
 		OPS(v->d, conns, &v->group.vip, drain_close, v);
 }
@@ -122,6 +128,9 @@ static void drain_fire(void *ctx)
 		return;
 	if (r->next == r->n && (!r->failed || !r->under_way))
 		drain_list(v);
+	/* Narrow rounds would delay the closing. */
+	if (is_overdue(v))
+		r->window = DSERVER_DRAIN_MAX;
 	while (r->under_way < r->window && r->next < r->n)
 		drain_one(v, &r->list[r->next++]);
 	if (!r->under_way)

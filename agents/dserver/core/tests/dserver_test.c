@@ -266,6 +266,22 @@ static void a_drain_narrows_after_timeouts(void **state)
 	assert_int_equal(begun - before, 2);
 }
 
+/* Closing takes a whole round, which would be eight times as long. */
+static void a_drain_is_wide_after_its_deadline(void **state)
+{
+	struct xos_addr v = vip(0), self = agent(1);
+	uint32_t begun;
+
+	start(1, 1, NULL);
+	rig.conns = CONNS;
+	say_group(10, 1, 3, 0);
+	((struct group_member *)group_find_addr(dserver_group(rig.d, &v), &self))->deadline_s = 1;
+	pass(DSERVER_PREPARE_NS + ENV_MS);
+	pass(DSERVER_RETRY_NS);
+	latest(WIRE_DS_PREPARE, &begun);
+	assert_int_equal(begun, 2 * DSERVER_DRAIN_MAX);
+}
+
 /* --- contact nodes ----------------------------------------------------------------------- */
 
 static void who_oversleeps_blames_nobody(void **state)
@@ -316,6 +332,7 @@ int main(void)
 		TEST(moves_that_end_early_need_no_room),
 		TEST(a_drain_goes_on_without_a_dead_acceptor),
 		TEST(a_drain_narrows_after_timeouts),
+		TEST(a_drain_is_wide_after_its_deadline),
 		TEST(who_oversleeps_blames_nobody),
 		TEST(who_takes_over_lives),
 	};
