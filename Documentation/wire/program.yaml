@@ -189,6 +189,7 @@ messages:
       - { name: syncs, type: u64, required: true, doc: Syncs that it has begun for a prog-sync. }
       - { name: port-taken, type: flag, doc: Its gateway cannot listen. }
       - { name: upgraded, type: flag, doc: "Always set, because xosctl of release 0.4.0 reads it." }
+      - { name: secrets, type: u64, doc: Version of the newest secret with which it was last started here. }
 
   - name: prog-load
     doc: First contents of a volume. Without changes, succeeds when the earlier ones are committed.

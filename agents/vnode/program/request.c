@@ -38,6 +38,8 @@ static struct wire_vn_answer status(struct program *p)
 		.state_ms = (env_now(p->env) - p->supervisor.since_ns) / ENV_MS,
 		.version = volume->config.version,
 		.started = instance_outdated(p) ? 0 : p->version,
+		.secrets = p->instance.secrets,
+		.has_secrets = true,
 		.spec = volume->config.meta,
 		.size = volume->config.size,
 		.available = p->instance.available,

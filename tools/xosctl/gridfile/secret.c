@@ -96,7 +96,16 @@ struct users {
 	uint64_t seconds;
 };
 
-static void add_user(struct users *u, const char *name, const struct wire_prog_spec *spec,
+/* The primary may not know yet that the value with which it fails was undone. */
+static bool fails_with(const struct desired_state *s, const struct wire_prog_spec *spec,
+		       const struct wire_prog_status *status)
+{
+	return program_is_failing(status) &&
+	       (!status->has_secrets || status->secrets >= program_secrets_version(spec, s));
+}
+
+static void add_user(struct users *u, const struct desired_state *present, const char *name,
+		     const struct wire_prog_spec *spec,
 		     const struct wire_deploy_secret_trial *earlier)
 {
 	struct remote r = { .name = bytes_str(name) };
@@ -105,7 +114,7 @@ static void add_user(struct users *u, const char *name, const struct wire_prog_s
 	fields_add(&u->all, PROGRAM_KIND, name);
 	*SCRATCH_PUSH(&u->versions) = r.status.version;
 	/* A program that fails already must not keep the secret from being replaced. */
-	if (!secret_trial_awaits(earlier, name) && (!known || program_is_failing(&r.status)))
+	if (!secret_trial_awaits(earlier, name) && (!known || fails_with(present, spec, &r.status)))
 		return;
 	buf_append(&u->working, name, strlen(name) + 1);
 	u->seconds = max_u64(u->seconds, spec_stop_timeout(spec) +
@@ -113,7 +122,8 @@ static void add_user(struct users *u, const char *name, const struct wire_prog_s
 }
 
 /* Find the programs that use the secret, and check that they can start in the state @s. */
-static int find_programs(const struct desired_state *s, const struct desired_change *c,
+static int find_programs(const struct desired_state *present, const struct desired_state *s,
+			 const struct desired_change *c,
 			 const struct wire_deploy_secret_trial *earlier, struct users *out)
 {
 	struct wire_prog_spec fallback;
@@ -140,7 +150,7 @@ static int find_programs(const struct desired_state *s, const struct desired_cha
 		if (program_check_secrets(s, d.program))
 			return EXIT_REFUSED;
 		if (!d.program->spec.stopped)
-			add_user(out, e->name, &d.program->spec, earlier);
+			add_user(out, present, e->name, &d.program->spec, earlier);
 	}
 	failure_options.context = NULL;
 	return EXIT_OK;
@@ -274,7 +284,7 @@ static int try_change(void *ctx)
 		earlier = (struct wire_deploy_secret_trial){ .previous = e ? e->value : c.value };
 	if (e)
 		status = changes_preview(state, (struct changes){ &c, 1 }, &next) ?:
-				 find_programs(next, &c, &earlier, &users);
+				 find_programs(state, next, &c, &earlier, &users);
 	if (status == EXIT_OK && remove)
 		status = check_deleted_programs(next, c.name);
 	all[0] = c;
