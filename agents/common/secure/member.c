@@ -511,7 +511,7 @@ int member_session_claim(struct env_session *session, const struct env_peer *cla
 
 static enum trust_verdict one_good(const struct secure *s, const struct cert_who *who)
 {
-	if (trust_revoked(&s->member->credentials.trust, &who->id, who->seq))
+	if (trust_cert_revoked(&s->member->credentials.trust, who))
 		return TRUST_REVOKED;
 	return secure_wall_s(s) < who->not_after ? TRUST_GOOD : TRUST_EXPIRED;
 }

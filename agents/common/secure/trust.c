@@ -101,14 +101,32 @@ bool trust_revoked(const struct trust *t, const struct xos_id *id, uint32_t seq)
 	       (records_has(t->records, RECORD_REVOKED, id) && !trust_has_id(t, id));
 }
 
+static bool is_of_user(const struct cert_who *who)
+{
+	return who->role == SECURE_ROLE_CLIENT &&
+	       !memcmp(who->id.b + CERT_USER_MARK_AT, CERT_USER_MARK, CERT_USER_MARK_LEN);
+}
+
+bool trust_cert_revoked(const struct trust *t, const struct cert_who *who)
+{
+	return trust_revoked(t, &who->id, who->seq) ||
+	       (who->role == SECURE_ROLE_CLIENT && !is_of_user(who) &&
+		who->not_before <= records_name_revoked(t->records, who->name));
+}
+
+int64_t trust_first_valid_s(const struct trust *t, const struct cert_who *who, int64_t now_s)
+{
+	int64_t revoked_s = records_name_revoked(t->records, who->name);
+
+	return who->role == SECURE_ROLE_CLIENT && revoked_s >= now_s ? revoked_s + 1 : now_s;
+}
+
 bool trust_unenrolled(const struct trust *t, const struct cert_who *who)
 {
-	bool user = who->role == SECURE_ROLE_CLIENT &&
-		    !memcmp(who->id.b + CERT_USER_MARK_AT, CERT_USER_MARK, CERT_USER_MARK_LEN);
-
 	if (!t->records || records_has(t->records, RECORD_ENROLLED, &who->fingerprint))
 		return false;
-	return t->records->enrolled_only || (user && !records_full(t->records, RECORD_ENROLLED));
+	return t->records->enrolled_only ||
+	       (is_of_user(who) && !records_full(t->records, RECORD_ENROLLED));
 }
 
 bool trust_has(const struct trust *t, gnutls_x509_crt_t crt)
@@ -635,7 +653,7 @@ static enum trust_verdict check_one(const struct trust *t, const struct cert_who
 {
 	if (strcmp(who->vo, t->vo))
 		return TRUST_VO;
-	if (trust_revoked(t, &who->id, who->seq))
+	if (trust_cert_revoked(t, who))
 		return TRUST_REVOKED;
 	if (now_s == TRUST_ANY_TIME)
 		return TRUST_GOOD;

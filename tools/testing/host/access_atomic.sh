@@ -36,7 +36,6 @@ cd "$XOS_TMP" || bail "no directory"
 x user add old read o call db account 4001 >out
 x user add gone read g >out
 x user add stays read s account 4002 >out
-x vo issue client gone out laptop >/dev/null
 x dir namespace add jobs readers old,gone,stays writers gone
 
 is_atomic "'user add' stores the rules with the user" user add new write n call db
@@ -48,8 +47,8 @@ is "$(x acl show old) $(x dir namespace | grep -c old)" " 0" "nothing of that us
 
 echo '{settings: {topics.messages: 77}, users: {stays: {write: s}, added: {read: a}}}' >grid.yaml
 is_atomic "'apply' adds, changes, unmaps and prunes users together" apply grid.yaml prune
-serial=$(openssl x509 -in laptop/certificate.pem -noout -serial | tr A-F a-f)
-matches "$(x history)" "revocation [0-9a-f]*${serial: -32:24}" "and revokes what the authority has issued to them"
+digest=$(printf gone | sha256sum)
+matches "$(x history)" "revocation [89a-f]${digest:1:23}" "and revokes the certificates of the pruned name"
 run_ok "the grid then agrees with the file" x diff grid.yaml prune
 matches "$(x dir namespace)" 'jobs.*readers stays writers @0' "and the pruned user has left the namespace"
 

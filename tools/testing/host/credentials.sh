@@ -158,10 +158,11 @@ by_laptop() { redis 2 --cert laptop/certificate.pem --key laptop/key.pem get "$1
 on 1 key put wiki:home text
 reads_wiki() { [ "$(by_laptop wiki:home)" = text ]; }
 run_ok "a certificate from the authority has its user's permissions" wait_until 30 reads_wiki
-on 1 user del alice >/dev/null && on 1 user add alice read wiki: out alice2 >/dev/null
+on 2 user del alice >/dev/null && on 1 vo issue client alice out desktop >/dev/null && on 1 user add alice read wiki: out alice2 >/dev/null
 reads_anew() { [ "$(by_password 2 alice2 get wiki:home)" = text ]; }
 wait_until 30 reads_anew
-run_fail "but not those of the name's next user" reads_wiki
+run_fail "but not those of the name's next user, wherever it was deleted" reads_wiki
+is "$(redis 2 --cert desktop/certificate.pem --key desktop/key.pem get wiki:home)" text "one that was issued since has them"
 
 agent_stop 3
 agent_stop 1

@@ -51,6 +51,7 @@ is "$(second get u9/k)" secret "a further certificate has the permissions of its
 run_ok "all users are deleted" on 1 -b <(seq -f 'user del u%g' "$users")
 # A rule stays if a machine is too slow to confirm the deletion.
 run_ok "with their rules" test "$(rules)" -lt $((users / 2))
+on 1 vo issue client u9 out second
 matches "$(second get u9/k)" NOPERM "the name does not get the default permissions"
 on 1 user add u9 read u9/ out again >/dev/null
 is "$(as again get u9/k)" secret "it can be used again"

@@ -321,6 +321,8 @@ static int issue(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	status = open_grid(&l, &a) ?: vo_check_signing(&l, &a);
+	/* Only the records have the revocations of names. */
+	a.trust.records = &l.records;
 	if (status == EXIT_OK && authority_issue(&a, &v.request, (uint32_t)v.days,
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);

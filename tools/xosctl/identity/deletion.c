@@ -6,8 +6,7 @@
  */
 #include "deletion.h"
 
-#include <stdlib.h>
-#include <unistd.h>
+#include <time.h>
 
 #include <common/base/assert.h>
 #include <common/base/hex.h>
@@ -15,15 +14,9 @@
 #include "backup/grid_key.h"
 #include "cmd/acl.h"
 #include "cmd/cmd.h"
-#include "cmd/vo.h"
-#include "gridfile/inputs.h"
+#include "gridfile/plan.h"
 #include "local.h"
 #include "retry.h"
-
-struct lines {
-	struct desired_change *v;
-	uint32_t n;
-};
 
 static void stage_revocation(struct update *u, const struct credential *c)
 {
@@ -48,58 +41,16 @@ bool user_stage_unmap(struct update *u, struct user_view view, const char *name,
 	return u->n > before;
 }
 
-/*
- * The grid has no list of the certificates from "vo issue", and they would get the permissions of the
- * name's next user. The authority on this machine, if any, has one.
- */
-static int find_issued(const char *name, struct bytes *ids)
+/* Certificates from "vo issue" would get the permissions of the name's next user. */
+static void stage_name_revocation(struct update *u, struct user_view view, const char *name)
 {
-	const char *dir = scratch_printf("%s/" VO_HOME_DIR, getenv("HOME") ?: "");
-	char reason[SECURE_REASON_MAX];
-	struct authority a;
-	struct buf b;
+	const struct xos_id id = records_name_id(name, time(nullptr));
 
-	*ids = bytes_str("");
-	if (access(scratch_printf("%s/authority.pem", dir), F_OK))
-		return EXIT_OK;
-	if (authority_open(dir, nullptr, time(nullptr), &a, reason))
-		return fail(EXIT_REFUSED, "%s", reason);
-	b = scratch_buf((size_t)a.issued_n * XOS_ID_LEN);
-	for (const struct authority_record *r = a.issued; r < a.issued + a.issued_n; r++) {
-		if (r->who.role == SECURE_ROLE_CLIENT && !strcmp(r->who.name, name))
-			buf_append(&b, r->who.id.b, XOS_ID_LEN);
-	}
-	authority_close(&a);
-	*ids = buf_bytes(&b);
-	return EXIT_OK;
-}
-
-int user_record_issued(const char *name)
-{
-	struct bytes ids;
-	int status = find_issued(name, &ids);
-
-	if (ids.len)
-		input_record(&inputs.resolved, input_name("certificates", name), ids);
-	return status;
-}
-
-static int stage_issued(struct update *u, struct user_view view, const char *name)
-{
-	const struct bytes *given = input_find(&inputs.resolved, input_name("certificates", name));
-	struct bytes ids = given ? *given : bytes_str("");
-	int status = inputs_submitted() ? EXIT_OK : find_issued(name, &ids);
-	struct xos_id id;
-
-	for (size_t at = 0; ids.data && at + XOS_ID_LEN <= ids.len; at += XOS_ID_LEN) {
-		memcpy(id.b, ids.data + at, XOS_ID_LEN);
-		if (!user_view_revoked(view, &id))
-			*SCRATCH_PUSH(u) = (struct desired_change){
-				.kind = DESIRED_REVOKED,
-				.name = hex_format(id.b, XOS_ID_LEN, scratch_alloc(ID_TEXT_MAX))
-			};
-	}
-	return status;
+	if (!user_view_revoked(view, &id))
+		*SCRATCH_PUSH(u) = (struct desired_change){
+			.kind = DESIRED_REVOKED,
+			.name = hex_format(id.b, XOS_ID_LEN, scratch_alloc(ID_TEXT_MAX))
+		};
 }
 
 int user_stage_deletion(struct update *u, struct user_view view, const char *name)
@@ -118,7 +69,8 @@ int user_stage_deletion(struct update *u, struct user_view view, const char *nam
 						.name = name,
 						.value = buf_bytes(&value),
 						.touch = true });
-	return stage_issued(u, view, name) ?: dir_stage_removal(u, name);
+	stage_name_revocation(u, view, name);
+	return dir_stage_removal(u, name);
 }
 
 /* May a name without rules do anything once @u has committed? */
@@ -138,7 +90,7 @@ static int check_default(struct update *u, bool *grants)
 
 int users_stage_rules_removal(struct update *u, const struct name_list *names)
 {
-	struct lines lines = {};
+	struct changes lines = {};
 	bool guard = false;
 	int status = names->n ? check_default(u, &guard) : EXIT_OK;
 
@@ -171,7 +123,7 @@ static int try_remove_guards(void *ctx)
 	const struct guards *g = ctx;
 	const struct desired_state *s = nullptr;
 	const struct acl_rules *rules;
-	struct lines lines = {};
+	struct changes lines = {};
 	struct update u = {};
 	int status = acl_rules_in(&u, &rules) ?: desired_read_latest(&s);
 

@@ -11,13 +11,10 @@
 bool user_stage_unmap(struct update *u, struct user_view view, const char *name, uint32_t uid);
 
 /*
- * Revoke the credentials of @name, mark it as deleted, and remove it from the namespaces. Its
+ * Revoke the credentials and client certificates of @name, mark it as deleted, and remove it from the namespaces. Its
  * accounts stay mapped, and so locked out even if they are in the agents' group.
  */
 [[nodiscard]] int user_stage_deletion(struct update *u, struct user_view view, const char *name);
-
-/* For a deletion by the worker, which cannot read the authority: add what that has issued to the inputs. */
-int user_record_issued(const char *name);
 
 /* Remove all rules of deleted users. This follows the other changes of the rules in @u. */
 [[nodiscard]] int users_stage_rules_removal(struct update *u, const struct name_list *names);

@@ -159,6 +159,11 @@ static int revoke_credentials(struct job *j,
 		if (!strcmp(c.user, j->args.name) && !c.revoked && (!chosen || chosen(j, &c)))
 			status = status ?: id_list_add(&ids, &c.id);
 	}
+	if (!chosen) {
+		const struct xos_id name = records_name_id(j->args.name, time(nullptr));
+
+		status = status ?: id_list_add(&ids, &name);
+	}
 	return status ?: revoke_ids(&j->node, NULL, &ids);
 }
 

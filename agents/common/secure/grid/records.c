@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/be.h>
 #include <common/base/digest.h>
 #include <common/base/siphash.h>
 #include <common/secure/file.h>
@@ -13,6 +14,7 @@
 
 #define RECORD_LEN  (1 + XOS_ID_LEN)
 #define HEADERS_LEN 64
+#define NAME_DIGEST_LEN (XOS_ID_LEN - sizeof(uint32_t))
 
 _Static_assert(offsetof(struct trust_record, unsent) == RECORD_LEN, "a record is its encoding");
 _Static_assert(HEADERS_LEN + RECORD_LEN * RECORDS_MAX <= SECURE_FILE_MAX, "all fit the file");
@@ -39,6 +41,31 @@ bool records_has(const struct records *r, enum record_kind kind, const struct xo
 	uint32_t at;
 
 	return r && locate(r, &(struct trust_record){ .kind = (uint8_t)kind, .id = *id }, &at);
+}
+
+/* The name's digest with the top bit set, which no certificate's identity has, and then the time. */
+struct xos_id records_name_id(const char *name, int64_t until_s)
+{
+	struct xos_id id = records_digest_of(bytes_str(name));
+
+	id.b[0] |= 0x80;
+	be32_store(id.b + NAME_DIGEST_LEN, (uint32_t)until_s);
+	return id;
+}
+
+int64_t records_name_revoked(const struct records *r, const char *name)
+{
+	const struct trust_record key = { .kind = RECORD_REVOKED,
+					  .id = records_name_id(name, UINT32_MAX) };
+	uint32_t at;
+
+	if (!r)
+		return 0;
+	if (locate(r, &key, &at))
+		at++;
+	if (!at || memcmp(&r->v[at - 1], &key, 1 + NAME_DIGEST_LEN) != 0)
+		return 0;
+	return be32_load(r->v[at - 1].id.b + NAME_DIGEST_LEN);
 }
 
 uint32_t records_first(const struct records *r, unsigned int kind)

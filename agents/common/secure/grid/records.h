@@ -66,6 +66,15 @@ void records_exit(struct records *r);
 /* @r may be NULL. */
 bool records_has(const struct records *r, enum record_kind kind, const struct xos_id *id);
 
+/*
+ * The grid has no list of the client certificates that the authority has issued, so they are revoked by
+ * name and time. Return: the identity whose revocation covers those of @name up to the second @until_s.
+ */
+struct xos_id records_name_id(const char *name, int64_t until_s);
+
+/* The latest @until_s of such a revocation, or 0. @r may be NULL. */
+int64_t records_name_revoked(const struct records *r, const char *name);
+
 /* The index at which the records of @kind begin. They end where those of @kind + 1 begin. */
 uint32_t records_first(const struct records *r, unsigned int kind);
 

@@ -147,7 +147,7 @@ static int set_lifetime(const struct authority *a, struct cert_who *who, uint32_
 				lifetime_staggered(&who->id, authority_default_days(who->role));
 	char date[LIFETIME_DATE_MAX];
 
-	who->not_before = now_s;
+	who->not_before = trust_first_valid_s(&a->trust, who, now_s);
 	who->not_after = lifetime_end(&who->id, life_s, &a->self, now_s);
 	if (who->not_after > now_s)
 		return 0;

@@ -295,6 +295,12 @@ uint32_t trust_oldest_seq(const struct trust *t);
 /* Is this certificate revoked? */
 bool trust_revoked(const struct trust *t, const struct xos_id *id, uint32_t seq);
 
+/* The same, also by its name and the time at which it was issued. */
+bool trust_cert_revoked(const struct trust *t, const struct cert_who *who);
+
+/* The not_before of a new certificate: @now_s, unless a revocation of the name covers that. */
+int64_t trust_first_valid_s(const struct trust *t, const struct cert_who *who, int64_t now_s);
+
 /* The identity in a certificate of "xosctl user" ends with these bytes. */
 #define CERT_USER_MARK	   "user"
 #define CERT_USER_MARK_LEN 4

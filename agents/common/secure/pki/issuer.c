@@ -77,7 +77,7 @@ static bool set_lifetime(const struct credentials *c, struct cert_who *who, uint
 	if (who->role != SECURE_ROLE_NODE)
 		days = LIFETIME_CLIENT_DAYS;
 	memcpy(who->vo, issuer.vo, CERT_NAME_MAX);
-	who->not_before = now_s;
+	who->not_before = trust_first_valid_s(&c->trust, who, now_s);
 	who->not_after = lifetime_end(&who->id, lifetime_staggered(&who->id, days), &issuer, now_s);
 	return who->not_after > now_s;
 }

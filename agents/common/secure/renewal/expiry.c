@@ -68,7 +68,7 @@ static bool user_reported(const struct secure *s)
 	const struct renewal *r = &s->member->renewal;
 
 	return r->user.role && secure_up_s(s) < r->user_seen + USER_FORGET_S &&
-	       !trust_revoked(&s->member->credentials.trust, &r->user.id, r->user.seq);
+	       !trust_cert_revoked(&s->member->credentials.trust, &r->user);
 }
 
 void renewal_user_seen(struct secure *s, const struct cert_who *who)

@@ -92,6 +92,28 @@ static void test_old_authority_backup(void **state)
 	destroy(second);
 }
 
+static void test_name_revoked_until(void **state)
+{
+	const struct trust *t = &a->member->credentials.trust;
+	struct cert_who who = { .name = "ann",
+				.role = SECURE_ROLE_CLIENT,
+				.id.b = { 1 },
+				.seq = 1,
+				.not_before = NOW };
+
+	record(a, RECORD_REVOKED, records_name_id("ann", NOW - 9));
+	record(a, RECORD_REVOKED, records_name_id("bob", NOW + 9));
+	assert_false(trust_cert_revoked(t, &who));
+	record(a, RECORD_REVOKED, records_name_id("ann", NOW));
+	assert_true(trust_cert_revoked(t, &who));
+	who.role = SECURE_ROLE_NODE;
+	assert_false(trust_cert_revoked(t, &who));
+	who.role = SECURE_ROLE_CLIENT;
+	who.not_before = trust_first_valid_s(t, &who, NOW);
+	assert_int_equal(who.not_before, NOW + 1);
+	assert_false(trust_cert_revoked(t, &who));
+}
+
 static void test_authority_stays(void **state)
 {
 	record(a, RECORD_REVOKED, vo.self.id);
@@ -248,6 +270,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_concurrent_revocations, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_old_authority_backup, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_name_revoked_until, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_authority_stays, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_key_needs_record, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_key_kept, setup, teardown),
