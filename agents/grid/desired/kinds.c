@@ -24,6 +24,7 @@ const struct desired_kind desired_kinds[] = {
 	{ "client-node",		.class = KIND_OBSERVED,	  .set = SET(identity_client_node) },
 	{ "credential",			.class = KIND_WANTED,	  .set = SET(identity_credential), .validator = VALIDATOR_CREDENTIAL },
 	{ "drain",			.class = KIND_MAINTENANCE },
+	{ "file-section",		.class = KIND_RENEWED },
 	{ "issuer",			.class = KIND_WANTED,	  .derived = true },
 	{ "issuers",			.class = KIND_WANTED },
 	{ "lock",			.class = KIND_OBSERVED },

@@ -19,6 +19,8 @@
 #define DESIRED_CLIENT_NODE "client-node"
 /* By address: the vips that have been imported from handoffd.conf, where they no longer count. */
 #define DESIRED_FILE_VIP     "vip-imported"
+/* By name, without a value: optional sections of the grid file through which "apply" has made changes. */
+#define DESIRED_FILE_SECTION "file-section"
 /* By public key: the keys that encrypt the secrets in backups. */
 #define DESIRED_BACKUP_KEY   DESIRED_SECRET "backup-key"
 

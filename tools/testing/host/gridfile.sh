@@ -43,6 +43,10 @@ vips:
       25:
 backup: {where: cores > 0, every: 1d, keep: 14, dir: $XOS_TMP/backups}
 EOF
+x acl add early read e:
+is "$(differs <(x export | sed '/^acl:/,/^[a-z]/{/^acl:/d;/^ /d}') prune)" "status 0" \
+	"a file without the section acl leaves the grants of commands"
+x acl del early 2>/dev/null && x acl del early none 2>/dev/null
 x export >empty.yaml
 before=$(latest .version)
 matches "$(differs site/grid.yaml)" '\+ setting grid.rebuild-seconds.*\+ vip 192.0.2.80.*status 5$' "diff lists the changes"
@@ -115,9 +119,9 @@ x acl add dash read payroll: && x acl add viewer call orders
 grants() { x acl show | grep -cE '^ *(dash|viewer) .*(payroll|orders)'; }
 sed '/^acl:/,/^[a-z]/{/^acl:/d;/^ /d}' first.yaml >no-acl.yaml
 apply no-acl.yaml prune >/dev/null
-is "$(grants)" 2 "a file without the section acl leaves the grants of commands"
+is "$(grants)" 0 "once a file has had the section acl, removing that withdraws the grants"
 apply first.yaml prune >/dev/null
-is "$(grants) $(differs first.yaml prune)" "0 status 0" "a file with it withdraws those that it lacks"
+is "$(differs first.yaml prune)" "status 0" "and the earlier file agrees with the grid again"
 x acl add report2 read r: && x export >granted.yaml && apply first.yaml prune >/dev/null && apply granted.yaml prune >/dev/null
 is "$(x export)" "$(cat granted.yaml)" "an earlier export gives them back as they were"
 x acl del report2 2>/dev/null && x acl del report2 none 2>/dev/null

@@ -11,6 +11,7 @@
 #include <common/base/escape.h>
 #include <common/base/hex.h>
 #include <common/secure/pki/authority.h>
+#include <grid/desired/kinds.h>
 #include <grid/desired/vnode_spec.h>
 
 #include "backup/grid_key.h"
@@ -18,7 +19,6 @@
 #include "cmd/cmd.h"
 #include "identity/deletion.h"
 #include "identity/user.h"
-#include "inputs.h"
 #include "large.h"
 
 #define WIDENS "WIDENS its access to that of @client or @operator"
@@ -250,21 +250,11 @@ static bool keeps_rules(const struct plan *p, const char *name)
 	return file_has(p, &section_acl, bytes_str(name));
 }
 
-static int record_issued(const struct step *s)
-{
-	return user_record_issued(s->name);
-}
-
 static void plan_deletion(struct plan *p, const struct desired_entry *user)
 {
 	struct step *s = plan_add(p, STEP_ACCESS, user->kind, user->name, &user->value, NULL);
 
 	s->effect = "revokes its credentials permanently";
-	s->upload = record_issued;
-	if (inputs.remote)
-		fprintf(stderr,
-			"Warning: any certificates of %s from \"vo issue\" stay valid; revoke them with \"xosctl vo revoke %s\".\n",
-			user->name, user->name);
 }
 
 static int plan_users(struct plan *p, const struct doc *t)
@@ -330,12 +320,15 @@ int users_stage(const struct plan *p, struct update *u, struct name_list *delete
 {
 	const struct user_view view = { p->state, NULL };
 	int status = stage_rules(p, u);
+	bool grants_names = false;
 
 	*deleted = (struct name_list){};
 	for (const struct step *s = p->v; s < p->v + p->n && status == EXIT_OK; s++) {
 		const bool user = s->changes && !strcmp(s->kind, DESIRED_USER);
 		const struct credential *mapping = s->ctx;
 
+		grants_names |= s->changes && file_has(p, &section_acl, bytes_str(s->name)) &&
+				(!strcmp(s->kind, RULES_KIND) || !strcmp(s->kind, DESIRED_CALL));
 		if (s->type == STEP_STORED && s->after && !strcmp(s->kind, DESIRED_CREDENTIAL))
 			touch_owner(p, u, *s->after);
 		else if (s->type == STEP_ACCESS && !strcmp(s->kind, DESIRED_CREDENTIAL))
@@ -347,6 +340,9 @@ int users_stage(const struct plan *p, struct update *u, struct name_list *delete
 		if (user && !s->after && !keeps_rules(p, s->name))
 			*SCRATCH_PUSH(deleted) = s->name;
 	}
+	if (grants_names && !desired_find(p->state, DESIRED_FILE_SECTION, section_acl.name))
+		*SCRATCH_PUSH(u) = (struct desired_change){ .kind = DESIRED_FILE_SECTION,
+							    .name = section_acl.name };
 	return status ?: users_stage_rules_removal(u, deleted);
 }
 
@@ -416,12 +412,13 @@ static int prune_acl(struct plan *p, const struct acl_rules *rules)
 	return status;
 }
 
-/* A file without the section leaves these grants to commands and to the upgrade. */
+/* Until a file has changed them, one without the section leaves these grants to commands and to the upgrade. */
 static int plan_acl(struct plan *p, const struct doc *t)
 {
+	const bool owned = t->key || desired_find(p->state, DESIRED_FILE_SECTION, section_acl.name);
 	const struct acl_rules *rules = NULL;
 	bool upgraded = false;
-	int status = t->key ? acl_rules_get(&rules) ?: grid_read_upgraded(&upgraded) : EXIT_OK;
+	int status = owned ? acl_rules_get(&rules) ?: grid_read_upgraded(&upgraded) : EXIT_OK;
 
 	doc_for_each(child, t) {
 		struct user_args u = { .name = child->key };
@@ -436,7 +433,7 @@ static int plan_acl(struct plan *p, const struct doc *t)
 		acl_calls_resolve(u.calls, u.calls_n, upgraded);
 		status = status ?: plan_calls(p, &u, rules);
 	}
-	return status == EXIT_OK && t->key && p->prune ? prune_acl(p, rules) : status;
+	return status == EXIT_OK && owned && p->prune ? prune_acl(p, rules) : status;
 }
 
 /* The entry has no effect once a user of that name was made. */
