@@ -56,6 +56,7 @@ deploy till 100
 run_fail_with 'exists already' "it does not come back while its name is taken" vnode undelete till
 vnode delete till
 wait_until 60 lists 'till till'
+run_fail_with '2 deleted virtual nodes.*group NUMBER' "purge does not guess which of two is meant" vnode purge till
 holds "the latest one of that name comes back" vnode undelete till
 is "$(value till)" 100 "with its data"
 is "$(ctl 3 history last 2 | grep -o '^. service till' | xargs)" '- service till + service till' "the history has both steps"

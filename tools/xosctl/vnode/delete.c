@@ -20,8 +20,6 @@
 
 /* A deletion must also work while the store is unavailable. */
 #define IDENTIFY_MS 2000
-/* More than the tombstones of the grid and the replicas of one machine. */
-#define DELETED_MAX 2048
 
 /* The virtual node that the running command is about. @group is 0 if it is unknown or @absent. */
 static struct {
@@ -202,35 +200,35 @@ int vnode_undelete(struct bytes name, struct args *args)
 	return status;
 }
 
-/* The deleted groups that had @name, as an array in @groups. */
+/* The deleted groups that had @name. */
 struct namesakes {
 	struct bytes name;
-	struct buf groups;
+	uint32_t n;
 };
 
-static int take_namesake(void *ctx, uint16_t type, struct bytes msg)
+static int count_namesake(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct wire_deploy_deleted m;
 	struct namesakes *all = ctx;
 
 	if (wire_deploy_deleted_decode(msg, &m))
 		return -EPROTO;
-	return bytes_eq(m.name, all->name) ? buf_append(&all->groups, &m.group, sizeof(m.group)) :
-					     0;
+	all->n += bytes_eq(m.name, all->name);
+	return 0;
 }
 
 int vnode_purge(struct bytes name, struct args *args)
 {
-	static uint64_t groups[DELETED_MAX];
-	struct namesakes all = { name, buf_of(groups, sizeof(groups)) };
+	struct namesakes all = { .name = name };
 	uint64_t group;
 	int status = take_group(args, &group);
 
 	if (status == EXIT_OK && !group)
-		status = AGENT_REQUEST(AGENT_VNODED, deploy_list_deleted, take_namesake, &all);
-	if (status == EXIT_OK && !all.groups.len)
-		return request_undeletion(name, group, true);
-	for (size_t i = 0; i < all.groups.len / sizeof(*groups) && status == EXIT_OK; i++)
-		status = request_undeletion(name, groups[i], true);
-	return status;
+		status = AGENT_REQUEST(AGENT_VNODED, deploy_list_deleted, count_namesake, &all);
+	if (status == EXIT_OK && all.n > 1)
+		return fail(
+			EXIT_REFUSED,
+			"%u deleted virtual nodes have this name; add 'group NUMBER' from \"xosctl vnode deleted\"",
+			all.n);
+	return status ?: request_undeletion(name, group, true);
 }
