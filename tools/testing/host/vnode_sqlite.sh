@@ -144,7 +144,10 @@ for operation in query request; do
 		"$operation: JSON may begin with a byte order mark"
 done
 is "$(web query -w '%{http_code} ' -d 'SELECT 1; SELECT 2' | cut -d' ' -f1)" 400 "a query of two statements is the client's error"
-web 'request?transaction' -d '["DELETE FROM j", "SELEC 1"]' >"$d/out"
+matches "$(web 'request?timings&transaction' -d '["DELETE FROM j", "SELEC 1"]' | jq -c '.results[0]')" '^."error":"rolled back[^}]*.$' \
+	"a transaction that fails reports no changed rows"
+matches "$(web 'request?transactoin=true' -d '["DELETE FROM j", "SELEC 1"]')" "unknown parameter 'transactoin'" \
+	"a misspelt parameter is refused"
 is "$(web query -d '["DELETE FROM j", "SELECT count(*) FROM j"]' | jq -c '[.results[] | .values // (.error | type)]')" \
 	'["string",[[3]]]' "a transaction that fails, and a query, change nothing"
 

@@ -14,6 +14,7 @@
 #include <errno.h>
 #include <jansson.h>
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -60,6 +61,29 @@ static bool option(const struct xos_vnode_request *r, const char *name)
 	const char *value = parameter(r, name);
 
 	return value && strncmp(value, "=false", 6) != 0 && strncmp(value, "=0", 2) != 0;
+}
+
+/* A misspelt "transaction" would commit a part of the list. The others are rqlite's, and have no effect. */
+static int check_parameters(const struct xos_vnode_request *r)
+{
+	static const char known[] =
+		" associative blob_array q transaction "
+		"db_timeout freshness freshness_strict level linearizable_timeout "
+		"noleader noparse norwrandom norwtime pretty qualify_columns queue "
+		"raft_index redirect retries timeout timings wait ";
+	const char *at = r->http && xos_vnode_revision() >= 5 ? r->http->query : NULL;
+
+	for (; at && *at; at += strcspn(at, "&"), at += *at == '&') {
+		int len = (int)strcspn(at, "&=");
+		char text[SQL_ERROR_MAX];
+
+		snprintf(text, sizeof(text), " %.*s ", len, at);
+		if (!len || strstr(known, text))
+			continue;
+		snprintf(text, sizeof(text), "unknown parameter '%.*s'", len, at);
+		return refuse(EINVAL, text);
+	}
+	return 0;
 }
 
 static int hex_byte(const char *at)
@@ -468,11 +492,11 @@ static void put_undone(struct batch *b, int err)
 
 static void run(struct batch *b, bool requested, bool query)
 {
-	bool spans = !query && is_transaction(b->list), atomic = requested || spans;
+	bool atomic = requested || (!query && is_transaction(b->list));
 	int err = atomic ? in_transaction(run_all, b) : 0;
 
 	b->undone = err && xos_vnode_revision() >= 5;
-	if (err && spans)
+	if (b->undone && !query)
 		put_undone(b, err);
 	else if (err)
 		put_result(b, err);
@@ -531,6 +555,8 @@ int json_request(const struct xos_vnode_request *r, const char *text)
 	else
 		b.list = json_loadb(text + bom, r->len - bom, JSON_ALLOW_NUL, &error);
 	err = b.list ? check_list(b.list) : refuse(EINVAL, error.text);
+	if (!err && !query)
+		err = check_parameters(r);
 	if (!err) {
 		b.out = sqlite3_str_new(NULL);
 		b.result = sqlite3_str_new(NULL);
