@@ -6,6 +6,8 @@
 #ifndef _XOS_WIRE_PROGRAM_NET_H
 #define _XOS_WIRE_PROGRAM_NET_H
 
+#include <string.h>
+
 #define NET_PREFIX   "198.19.255."
 #define NET_MACHINE  NET_PREFIX "2"
 #define NET_DNS	     NET_PREFIX "3"
@@ -23,5 +25,14 @@
 #define NET_PROGRAMS_LEN  17
 #define NET_PROGRAMS_SIZE (1U << (32 - NET_PROGRAMS_LEN))
 #define NET_DOMAIN	  "program.xos.internal"
+/* The subdomain that has the short names of the machine's /etc/hosts. */
+#define NET_HOSTS	  "etc-hosts"
+
+/* Take the next word from the @rest of a line of that file. Return: NULL at its end or a comment. */
+static inline const char *hosts_next_word(char **rest)
+{
+	(*rest)[strcspn(*rest, "#")] = '\0';
+	return strtok_r(*rest, " \t\r\n", rest);
+}
 
 #endif

@@ -7,6 +7,8 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include <common/wire/program_net.h>
+
 static void write_hostname(const struct job *j, FILE *out)
 {
 	struct utsname system;
@@ -15,10 +17,37 @@ static void write_hostname(const struct job *j, FILE *out)
 		fprintf(out, "%s\n", system.nodename);
 }
 
+/*
+ * A short name would hide the program of that name, so the gateway's name server has those. With
+ * localhost listed twice, a server would bind its address twice.
+ */
+static bool stays_in_hosts(const char *address, const char *name)
+{
+	if (!strcmp(name, "localhost"))
+		return strcmp(address, "127.0.0.1") != 0;
+	return strchr(name, '.') || !strncmp(name, "ip6-", strlen("ip6-"));
+}
+
+static void write_long_names(char *line, FILE *out)
+{
+	const char *address = hosts_next_word(&line), *name;
+	bool listed = false;
+
+	while ((name = hosts_next_word(&line))) {
+		if (!stays_in_hosts(address, name))
+			continue;
+		fprintf(out, "%s %s", listed ? "" : address, name);
+		listed = true;
+	}
+	if (listed)
+		fputc('\n', out);
+}
+
 static void write_hosts(const struct job *j, FILE *out)
 {
 	FILE *in = fopen("/etc/hosts", "re");
-	char line[1024];
+	char *line = NULL;
+	size_t size = 0;
 
 	/* A server that listens on its host name must be reachable for the gateway. */
 	if (j->spec.hostname.len) {
@@ -27,13 +56,13 @@ static void write_hosts(const struct job *j, FILE *out)
 	}
 	if (!in)
 		return;
-	for (int n = 0; fgets(line, sizeof(line), in); n = 0) {
-		/* With localhost listed twice, a server would bind its address twice. */
+	while (getline(&line, &size, in) > 0) {
 		if (j->spec.hostname.len)
-			sscanf(line, " 127.0.0.1 localhost%*[ \t\n]%n", &n);
-		if (line[n])
-			fprintf(out, "%s%s", n ? "127.0.0.1 " : "", line + n);
+			write_long_names(line, out);
+		else
+			fputs(line, out);
 	}
+	free(line);
 	fclose(in);
 }
 

@@ -234,6 +234,7 @@ void network_resolv_conf(const struct job *j, FILE *out)
 	if (in)
 		fclose(in);
 	fprintf(out,
-		j->spec.hostname.len ? "search " NET_DOMAIN " %s\n" : "search %s " NET_DOMAIN "\n",
+		j->spec.hostname.len ? "search " NET_DOMAIN " " NET_HOSTS "." NET_DOMAIN " %s\n" :
+				       "search %s " NET_DOMAIN "\n",
 		search);
 }

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # runs-in: soak
 #
+# shellcheck disable=SC2016 # expanded by the program
 # The network of programs: the addresses of clients, ports, names, DNS and outgoing calls.
 # "db" runs on nodes 0 to 2, and "app", which executes shell commands, on node 3.
 
@@ -19,6 +20,8 @@ ip address add $v4 dev lo
 ip address add $v6 dev lo || skip_all "needs IPv6"
 printf 'nameserver %s\n' 127.0.0.51 127.0.0.52 127.0.0.53 >resolv.conf
 mount --bind resolv.conf /etc/resolv.conf || skip_all "needs /etc/resolv.conf"
+printf '%s\n' '127.0.0.1 localhost' '127.0.1.1 db # the machine' $'192.0.2.9\tnas.site.test NAS\r' >hosts
+mount --bind hosts /etc/hosts
 nft "table inet t { chain f { type filter hook forward priority 0; policy drop; }
 	chain o { type filter hook output priority 0; tcp dport 7002 meta skuid nobody reject with tcp reset; }
 	chain i { type filter hook input priority 0; ip daddr 127.0.0.52 drop; }; }" || skip_all "needs nf_tables"
@@ -80,6 +83,8 @@ is "$(srv _80._tcp.db)/$(srv _4600._tcp.db)" "800 801 802/" "also one by one"
 app=$(inside dig +short app)
 is "$(calls db 4600) $(inside curl -s http://DB.program.xos.internal)" "$app $app $app" \
 	"a machine without a replica reaches it by name, also on a port that the caller has itself"
+is "$(inside 'for n in db nas nas.site.test; do getent ahostsv4 $n | head -1 | cut -d\  -f1; done' | xargs)" \
+	"$(inside dig +short db) 192.0.2.9 192.0.2.9" "a program's name goes before those in the machine's /etc/hosts"
 is "$(calls db 7000)" ConnectionResetError "but not on an undeclared port"
 is "$(inside dig +short SRV _4600._tcp.db.program.xos.internal)" "0 1 4600 db.program.xos.internal." "programs get SRV records"
 is "$(inside "${shell[*]} app.program.xos.internal 80 'echo local'")" local "a target on the same machine is reached"
@@ -117,7 +122,7 @@ needs() { echo "  $1: {replicas: 1, check: test -e ready, command: [sh, -c, 'dig
 ASAN_OPTIONS=detect_leaks=0 strace -o trace -e trace=pread64 -e inject=pread64:signal=KILL:when=12 \
 	"$XOS_BIN/xosctl" -r "$g/3/run" vnode run second data /d replicas 1 -- true
 holds "a creation is interrupted" wait_until 60 prints 'discards the volume' ctl 3 diff stack.yaml
-holds "a stack starts in any order" ctl 3 apply stack.yaml 2>/dev/null
+holds "a stack starts in any order" ctl 3 apply stack.yaml
 ctl 3 vnode run idle stopped replicas 1 -- true >/dev/null
 holds "a program that has never run has its name" wait_until 60 prints ^198 inside dig +short idle.program.xos.internal
 kill -STOP "$(<"$g/runner.pid")"

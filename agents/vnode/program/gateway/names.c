@@ -120,6 +120,34 @@ static struct target *target_unresolved(struct names *n, const struct xos_addr *
 	return name ? target_named(n, name) : NULL;
 }
 
+static void add_hosts_line(struct dns_lookup *l, char *line, size_t name_len)
+{
+	const char *address = hosts_next_word(&line), *name;
+
+	while ((name = hosts_next_word(&line)) && l->n < DNS_HOSTS_MAX) {
+		if (strlen(name) != name_len || strncasecmp(name, l->name, name_len))
+			continue;
+		l->hosts[l->n] = (struct dns_host){ .machine = l->name };
+		l->n += !xos_addr_parse(address, 0, &l->hosts[l->n].addr);
+	}
+}
+
+/* The program's search list has NET_HOSTS after the programs. */
+static enum dns_result lookup_hosts(struct dns_lookup *l)
+{
+	size_t name_len = strcspn(l->name, "."), size = 0;
+	FILE *in = strcasecmp(l->name + name_len, "." NET_HOSTS) ? NULL : fopen("/etc/hosts", "re");
+	char *line = NULL;
+
+	if (!in)
+		return DNS_ABSENT;
+	while (getline(&line, &size, in) > 0)
+		add_hosts_line(l, line, name_len);
+	free(line);
+	fclose(in);
+	return l->n ? DNS_FOUND : DNS_ABSENT;
+}
+
 static enum dns_result lookup(void *ctx, struct dns_lookup *l)
 {
 	const struct desired_entry *found = NULL;
@@ -134,7 +162,7 @@ static enum dns_result lookup(void *ctx, struct dns_lookup *l)
 			found = e;
 	}
 	if (!found || !claim_find(desired_current(n->d->agent.desired), found->name, &claim))
-		return *l->name ? DNS_ABSENT : DNS_FOUND;
+		return *l->name ? lookup_hosts(l) : DNS_FOUND;
 	t = target_named(n, found->name);
 	n->d->programs.stats.names_full += !t;
 	if (!t)
