@@ -117,7 +117,7 @@ wait_until 60 program_whole 3 db
 holds "with source local" ctl 3 vnode restart db source local
 is "$(seen $v6 400) $(seen $v4 6001) $(calls db 4000)" "127.0.0.1 ::1 127.0.0.1" "all clients come from loopback"
 
-needs() { echo "  $1: {replicas: 1, check: test -e ready, command: [sh, -c, 'dig +short $2 | grep ^198 >ip && mv ip ready && sleep 600']}"; }
+needs() { echo "  $1: {replicas: 1, volatile-files: yes, check: test -e ready, command: [sh, -c, 'dig +short $2 | grep ^198 >ip && mv ip ready && sleep 600']}"; }
 { echo programs: && needs second first && needs third second && needs first db; } >stack.yaml
 ASAN_OPTIONS=detect_leaks=0 strace -o trace -e trace=pread64 -e inject=pread64:signal=KILL:when=12 \
 	"$XOS_BIN/xosctl" -r "$g/3/run" vnode run second data /d replicas 1 -- true
