@@ -3,10 +3,9 @@
  * One attempt to apply a grid file. Each step begins with a transaction that also stores the
  * operation's entry, so none begins after the operation was cancelled, has expired or has a later attempt.
  */
-#include "job.h"
+#include "attempt.h"
 
 #include <inttypes.h>
-#include <unistd.h>
 
 #include <grid/desired/history.h>
 #include <grid/operations/record.h>
@@ -16,13 +15,10 @@
 #include "config/machines.h"
 #include "desired.h"
 #include "failure.h"
-#include "gridfile/inputs.h"
 #include "gridfile/record.h"
-#include "gridfile/submit.h"
 #include "gridfile/vnodes.h"
 #include "identity/deletion.h"
 #include "retry.h"
-#include "stream.h"
 
 /* @found is the operation as the attempt began. @result is that of the job. @stopped: no step may begin. */
 struct attempt {
@@ -43,31 +39,14 @@ struct phase {
 	bool verifying;
 };
 
-static int check_permit(struct attempt *a, struct operation *op)
-{
-	const struct desired_state *s;
-	int status = desired_read_latest(&s) ?: backup_check_restored(s);
-
-	if (status != EXIT_OK)
-		return status;
-	switch (operation_permit(s, a->job->id, a->job->attempt, op)) {
-	case OPERATION_PROCEED:
-		return EXIT_OK;
-	case OPERATION_CANCELLED:
-		a->result->state = WIRE_OPERATION_STATE_CANCELLED;
-		return fail(EXIT_REFUSED, "operation %" PRIu64 " was cancelled", a->job->id);
-	default:
-		return fail(EXIT_REFUSED, "operation %" PRIu64 " has expired", a->job->id);
-	}
-}
-
 /* Commit @u together with the @phase. */
 static int commit(struct attempt *a, struct update *u, struct phase phase, uint64_t *version)
 {
-	struct operation_update *entry = scratch_alloc(sizeof(*entry));
+	const struct desired_state *s;
 	struct operation op = {};
-	int status = check_permit(a, &op);
+	int status = desired_read_latest(&s) ?: backup_check_restored(s);
 
+	status = status ?: attempt_permit(a->job, s, &op, a->result);
 	if (status != EXIT_OK)
 		return status;
 	op.r.phase = bytes_of(phase.text, strnlen(phase.text, WIRE_OPERATION_PHASE_MAX));
@@ -78,8 +57,7 @@ static int commit(struct attempt *a, struct update *u, struct phase phase, uint6
 		op.r.state = WIRE_OPERATION_STATE_VERIFYING;
 		op.r.version = a->result->version;
 	}
-	operation_put(entry, &op);
-	*SCRATCH_PUSH(u) = entry->v[0];
+	attempt_stage(u, &op);
 	if (u->n > DESIRED_UPDATE_MAX)
 		return fail(EXIT_REFUSED, PLAN_TOO_LARGE, u->n - 1, DESIRED_UPDATE_MAX - 1);
 	return desired_commit(u, version);
@@ -290,30 +268,11 @@ static int change_grid(struct attempt *a)
 	return a->result->version ? run_steps(a, status) : status;
 }
 
-static int adopt_request(struct attempt *a, const struct job *job)
-{
-	FILE *log;
-	int status;
-
-	if (wire_operation_submit_decode(job->m.request, &a->request) ||
-	    !inputs_adopt(&a->request, job->m.remote, job->uploads, job->uploads_n))
-		return fail(EXIT_REFUSED, "the worker cannot decode the request; restart xosd");
-	if (a->request.timeout_ms)
-		xosctl.timeout_ms = a->request.timeout_ms;
-	print_options.json = a->request.json;
-	record_as(job->m.person, "apply");
-	/* The output of programs does not belong in the log of xosd. */
-	status = job->m.remote ? stream_memory_file(&log) : input_open(SUBMIT_LOG, &log);
-	if (status == EXIT_OK)
-		dup2(fileno(log), STDERR_FILENO);
-	return status;
-}
-
 int job_apply(const struct job *job, struct wire_operation_result *result)
 {
 	struct attempt a = { .job = &job->m, .result = result };
 	const struct desired_state *s;
-	int status = adopt_request(&a, job) ?: desired_read_latest(&s);
+	int status = attempt_adopt(job, "apply", &a.request) ?: desired_read_latest(&s);
 
 	if (status != EXIT_OK)
 		return status;
