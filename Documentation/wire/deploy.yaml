@@ -242,6 +242,7 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
       - { name: group, type: u64, doc: Which one of that name; by default the last that was deleted. }
       - { name: purge, type: flag, doc: Erase it. }
+      - { name: shared, type: flag, doc: Bring a program back although another has one of its ports or host names. }
 
   - name: deploy-reopen
     doc: The receiver opens its kept replica. It is repeated while the receiver's deploy-status reports one.

@@ -7,7 +7,7 @@ doc: >-
   Requests to xosd about operations, and the jobs that xosd gives to xos-worker. A request carries a
   number; the response is any count of item messages with that number, then ctl-done.
 
-imports: [program]
+imports: [program, vnode]
 
 definitions:
   - name: operation-state
@@ -42,6 +42,22 @@ definitions:
         doc: Carry out the acme-job in the request.
       - name: rebuild
         doc: Restore the backup that "xosctl init from" has left in the data directory, which the request names.
+      - name: restore
+        doc: An attempt of an operation-submit with "restore". Without a request, it only finishes or undoes the replacement.
+  - name: operation-step
+    type: enum
+    doc: The step of a replacement that has begun last. It only moves down this list, and never from keeping to undoing.
+    entries:
+      - name: deleting
+        doc: The previous group is deleted. Its replicas stay on their disks.
+      - name: loading
+        doc: The new group exists, but is not the requested one yet, even if it starts.
+      - name: starting
+        doc: The new group is the requested one if it is whole and starts.
+      - name: keeping
+        doc: The new group stays, and the previous one is erased.
+      - name: undoing
+        doc: The new group is deleted, and the previous one returns.
   - name: operation-uploads-max
     type: const
     value: 240
@@ -56,6 +72,21 @@ definitions:
     doc: Bytes of the reason for a failure.
 
 attribute-sets:
+  - name: operation-replacement
+    doc: What any machine needs to finish or undo a restore in place.
+    attributes:
+      - { name: vnode, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: The name of the virtual node. }
+      - { name: step, type: u32, enum: operation-step, required: true, doc: How far it is. }
+      - { name: previous, type: u64, required: true, doc: The group that had the name. }
+      - { name: created, type: u64, required: true, doc: The new group; 0 until it is known. }
+  - name: operation-restore
+    doc: The words of a restore in place. The backup is an upload.
+    attributes:
+      - { name: vnode, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: The name of the virtual node. }
+      - { name: options, type: binary, max-len: 262144, multi-attr: true, max-count: 4096, doc: Those of the service or the program. }
+      - { name: definition, type: flag, doc: Also restore the definition. }
+      - { name: partial, type: flag, doc: Accept an incomplete backup. }
+      - { name: with-keys, type: flag, doc: It is a part of "xosctl restore". }
   - name: operation-record
     doc: The value of an entry of the kind "operation". The entry is named by its number, in 20 digits.
     attributes:
@@ -72,6 +103,7 @@ attribute-sets:
       - { name: creating, type: flag, doc: The step creates a virtual node. }
       - { name: abortable, type: flag, doc: The step may be interrupted. }
       - { name: cancelling, type: flag, doc: It must begin no further step. }
+      - { name: replacement, type: nest, nested-attributes: operation-replacement, doc: "With it, the operation outlives its owner." }
       - { name: ended, type: u64, required: true, doc: Seconds since 1970; 0 before its end. }
       - { name: version, type: u64, required: true, doc: "At its end, the version of its last change; 0 for none." }
       - { name: status, type: u32, required: true, doc: The exit status of its job; 0 if it ended without one. }
@@ -111,7 +143,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
 
   - name: operation-submit
-    doc: Apply a grid file; for administrators. The response is an operation-item, as soon as the entry is stored.
+    doc: Apply a grid file, or restore a virtual node; for administrators. The response is an operation-item, as soon as the entry is stored.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: document, type: binary, max-len: 4194304, required: true, doc: The grid file. }
@@ -125,6 +157,7 @@ messages:
       - { name: person, type: binary, max-len: 64, doc: The account that runs the command. }
       - { name: timeout-ms, type: u32, doc: The timeout of the worker's requests. }
       - { name: json, type: flag, doc: The worker logs its errors as JSON. }
+      - { name: restore, type: nest, nested-attributes: operation-restore, doc: "Do this instead; the document is empty, and the path is that of the backup." }
 
   - name: operation-show
     doc: The response has an operation-item for each operation, the oldest first.
@@ -175,6 +208,7 @@ messages:
       - { name: status, type: u32, required: true, doc: An exit status of xosctl. }
       - { name: version, type: u64, required: true, doc: The version of its last change; 0 for none. }
       - { name: failure, type: binary, max-len: operation-failure-max, required: true, doc: Its first error. }
+      - { name: settled, type: flag, doc: The replacement is finished or undone. }
 
   - name: grid-export
     doc: The response is a grid-document; for administrators.

@@ -30,6 +30,7 @@ struct undeletion {
 	struct vnoded *d;
 	struct control_client *client;
 	uint32_t seq;
+	bool shared;
 	struct survey survey;
 	struct listing deleted;
 	struct name_claim claim;
@@ -243,7 +244,7 @@ static void find_data(void *ctx)
 
 	for (uint32_t i = 0; i < u->survey.n; i++)
 		found |= u->survey.peers[i].status.kept || u->survey.peers[i].status.group;
-	if (obstacle) {
+	if (obstacle && !u->shared) {
 		undeletion_end(u, -EADDRINUSE, obstacle);
 	} else if (found) {
 		survey_stop(&u->survey);
@@ -350,6 +351,7 @@ void lifecycle_undelete(struct vnoded *d, struct control_client *client,
 	u->d = d;
 	u->client = control_client_get(client);
 	u->seq = m->seq;
+	u->shared = m->shared;
 	cds_list_add(&u->node, &d->lifecycle->undeletions);
 	deleted_for_each(d, choose, &(struct choice){ m, &u->claim.listing });
 	held = !m->purge && find_holder(d, m, &holder) && holder.group != u->claim.listing.group;
