@@ -85,7 +85,7 @@
 	ROW(desired_select, ALLOW_OPERATORS, QUEUE_SELECT, handle_desired_select)                  \
 	ROW(operation_show, ALLOW_OPERATORS, QUEUE_NONE, handle_operation_show)                    \
 	RAW(operation_submit, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_operation_submit,           \
-	    .audit = "apply a grid file")                                                          \
+	    .audit = "submit an operation")                                                         \
 	ROW(operation_cancel, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_operation_cancel,           \
 	    .audit = "cancel an operation")                                                        \
 	RAW(grid_export, ALLOW_ADMINS, QUEUE_NONE, handle_grid_query)                              \

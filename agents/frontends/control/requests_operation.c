@@ -40,7 +40,8 @@ static const struct desired_state *state_of(const struct requests *all)
 }
 
 /* An earlier release neither waits for operations nor knows that their entries are no configuration. */
-static bool refuse_before_upgrade(struct requests *all, struct control_client *client, uint32_t seq)
+static bool refuse_before_upgrade(struct requests *all, struct control_client *client, uint32_t seq,
+				  const char *what)
 {
 	struct wire_ctl_level_holder holders[LEVEL_HOLDERS_MAX];
 	char text[CONTROL_TEXT_MAX / 2] = "";
@@ -55,10 +56,10 @@ static bool refuse_before_upgrade(struct requests *all, struct control_client *c
 		buf_append(&names, ", ", n ? 2 : 0);
 		buf_append(&names, holders[n].machine.data, holders[n].machine.len);
 	}
-	control_done(
-		client, seq, -EAGAIN,
-		"a grid file needs feature level 4; upgrade %s%s to 0.5.0, and see \"xosctl status\"",
-		n ? text : "all machines", n && m.level_holders > n ? " and others" : "");
+	control_done(client, seq, -EAGAIN,
+		     "%s needs feature level 4; upgrade %s%s to 0.5.0, and see \"xosctl status\"",
+		     what, n ? text : "all machines",
+		     n && m.level_holders > n ? " and others" : "");
 	return true;
 }
 
@@ -72,10 +73,13 @@ void handle_operation_submit(struct requests *all, struct control_client *client
 		return;
 	}
 	job.remote = control_client_local(client);
+	if (m.has_restore && !job.remote)
+		job.kind = WIRE_OPERATION_JOB_KIND_RESTORE;
 	job.person = job.remote ? bytes_str(control_client_user(client)->name) : m.person;
 	if (!all->operations->worker->spawned)
 		control_done(client, m.seq, -EAGAIN, no_worker);
-	else if (!refuse_before_upgrade(all, client, m.seq))
+	else if (!refuse_before_upgrade(all, client, m.seq,
+					m.has_restore ? "a restore in place" : "a grid file"))
 		operations_submit(all->operations, client, m.seq, job, m.uploads.n);
 }
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <common/base/mutant.h>
 
 const char *operation_name(uint64_t id, char out[static OPERATION_NAME_SIZE])
 {
@@ -101,7 +102,8 @@ void operation_cancel(struct operation_update *u, struct operation op, uint64_t 
 enum operation_permit operation_permit(const struct desired_state *s, uint64_t id, uint32_t attempt,
 				       struct operation *out)
 {
-	if (!operation_find(s, id, out) || out->r.ended || out->r.attempts != attempt)
+	if (!operation_find(s, id, out) || out->r.ended ||
+	    (out->r.attempts != attempt && !MUTANT(operation_unfenced)))
 		return OPERATION_LOST;
 	return out->r.cancelling ? OPERATION_CANCELLED : OPERATION_PROCEED;
 }

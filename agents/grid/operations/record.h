@@ -15,7 +15,7 @@
 
 constexpr size_t OPERATION_NAME_SIZE = 21;
 constexpr size_t OPERATION_RECORD_SIZE =
-	512 + WIRE_OPERATION_PHASE_MAX + WIRE_OPERATION_FAILURE_MAX;
+	768 + WIRE_OPERATION_PHASE_MAX + WIRE_OPERATION_FAILURE_MAX;
 
 /* @version is that of the entry, or 0 before it is stored. @r borrows from the state. */
 struct operation {

@@ -2,10 +2,12 @@
 #include "scheduler.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
+#include <common/base/mutant.h>
 
 /* Each submission requires and changes the version of this entry, so it has seen all earlier ones. */
 #define SERIAL_KIND "lock"
@@ -56,7 +58,7 @@ static struct desired_change touch(const char *kind, const char *name,
 					.expected = seen ? seen->version : 0 };
 }
 
-int scheduler_add(struct scheduler *c, uint64_t nonce, struct bytes person)
+int scheduler_add(struct scheduler *c, uint64_t nonce, const char *command, struct bytes person)
 {
 	xassert(nonce);
 	for (int i = 0; i < OPERATIONS_ACTIVE_MAX; i++) {
@@ -64,7 +66,7 @@ int scheduler_add(struct scheduler *c, uint64_t nonce, struct bytes person)
 
 		if (t->nonce)
 			continue;
-		*t = (struct operation_task){ .nonce = nonce };
+		*t = (struct operation_task){ .nonce = nonce, .command = command };
 		if (person.len)
 			memcpy(t->person, person.data, min_u64(person.len, sizeof(t->person) - 1));
 		return i;
@@ -90,6 +92,8 @@ void scheduler_job_ended(struct scheduler *c, uint32_t task,
 	t->state = result->state;
 	t->status = result->status;
 	t->version = result->version;
+	t->settled = result->settled;
+	memset(t->failure, 0, sizeof(t->failure));
 	if (result->failure.len)
 		memcpy(t->failure, result->failure.data,
 		       min_u64(result->failure.len, sizeof(t->failure) - 1));
@@ -119,7 +123,7 @@ static enum scheduler_action submit(struct scheduler *c, const struct view *v,
 					     .nonce = t->nonce,
 					     .machine = bytes_str(c->machine),
 					     .person = bytes_str(t->person),
-					     .command = bytes_str("apply"),
+					     .command = bytes_str(t->command),
 					     .submitted = v->now_s } };
 
 	if (v->active >= OPERATIONS_ACTIVE_MAX) {
@@ -155,32 +159,60 @@ static enum scheduler_action end(struct scheduler *c, const struct view *v,
 	return SCHEDULER_WRITE;
 }
 
+static uint32_t attempts_max(const struct operation *op)
+{
+	return op->r.has_replacement ? OPERATION_SETTLINGS_MAX : OPERATION_ATTEMPTS_MAX;
+}
+
+static enum scheduler_action give_up(struct scheduler *c, const struct view *v,
+				     const struct operation *op)
+{
+	const struct wire_operation_replacement *r = &op->r.replacement;
+	char text[WIRE_OPERATION_FAILURE_MAX] =
+		"the worker died in each attempt; see the log of xosd";
+
+	if (op->r.has_replacement)
+		snprintf(
+			text, sizeof(text),
+			"no attempt could finish or undo the restore; for the previous state, run \"xosctl vnode undelete %.*s group %016" PRIx64
+			"\"",
+			(int)r->vnode.len, (const char *)r->vnode.data, r->previous);
+	return end(c, v, op, WIRE_OPERATION_STATE_FAILED, text);
+}
+
 /* The attempt is stored before its job starts, which fences an earlier job. */
 static enum scheduler_action advance_idle(struct scheduler *c, const struct view *v,
 					  struct operation_task *t, struct operation op)
 {
+	if (t->state && op.r.has_replacement && !t->settled && !MUTANT(operation_ends_unsettled)) {
+		t->state = 0;
+		t->paused_ns = v->now_ns + OPERATION_PAUSE_NS;
+	}
+	if (v->now_ns < t->paused_ns)
+		return SCHEDULER_WAIT;
 	if (t->state) {
 		op.r.status = t->status;
 		op.r.version = t->version;
 		return end(c, v, &op, t->state, t->failure);
 	}
 	/* Otherwise a job completes the step that was interrupted, and then sees the request. */
-	if (op.r.cancelling && op.r.abortable)
+	if (op.r.cancelling && op.r.abortable && !op.r.has_replacement)
 		return end(c, v, &op, WIRE_OPERATION_STATE_CANCELLED, "it was cancelled");
 	if (op.r.attempts > t->attempt) {
 		t->attempt = op.r.attempts;
 		t->job = TASK_RUNNING;
 		return SCHEDULER_START;
 	}
-	if (op.r.attempts >= OPERATION_ATTEMPTS_MAX)
-		return end(c, v, &op, WIRE_OPERATION_STATE_FAILED,
-			   "the worker died in each attempt; see the log of xosd");
+	if (op.r.attempts >= attempts_max(&op))
+		return give_up(c, v, &op);
 	if (op.r.state == WIRE_OPERATION_STATE_QUEUED) {
-		if (v->blocker != op.id)
+		if (v->blocker != op.id && !MUTANT(operation_overtakes))
 			return SCHEDULER_WAIT;
 		op.r.state = WIRE_OPERATION_STATE_RUNNING;
 	}
 	op.r.attempts++;
+	/* A later job only finishes or undoes a replacement, which a cancellation must not stop. */
+	op.r.abortable &= !op.r.has_replacement;
 	operation_put(&c->update, &op);
 	return SCHEDULER_WRITE;
 }
@@ -191,13 +223,21 @@ static enum scheduler_action renew(struct scheduler *c, const struct view *v,
 {
 	struct operation_update *u = &c->update;
 
-	if (v->now_ns - t->renewed_ns < OPERATION_RENEW_NS)
+	if (v->now_ns - t->renewed_ns < OPERATION_RENEW_NS || v->now_ns < t->paused_ns)
 		return SCHEDULER_WAIT;
 	t->renewed_ns = v->now_ns;
 	u->v[0] = touch(OPERATION_LEASE_KIND, operation_name(t->id, u->name),
 			entry_of(v->s, OPERATION_LEASE_KIND, t->id));
 	u->n = 1;
 	return SCHEDULER_WRITE;
+}
+
+/* Such a job ends by itself when it sees that it has lost the operation, and first undoes a late deletion. */
+static bool may_have_deleted(const struct view *v, const struct operation_task *t)
+{
+	struct operation op;
+
+	return operation_find(v->s, t->id, &op) && op.r.has_replacement;
 }
 
 static enum scheduler_action advance(struct scheduler *c, const struct view *v,
@@ -215,7 +255,7 @@ static enum scheduler_action advance(struct scheduler *c, const struct view *v,
 	}
 	if (!found || op.r.ended) {
 		if (t->job != TASK_IDLE)
-			return stop_job(t);
+			return may_have_deleted(v, t) ? SCHEDULER_WAIT : stop_job(t);
 		t->nonce = 0;
 		return SCHEDULER_RELEASE;
 	}
@@ -258,8 +298,8 @@ static uint32_t watch_leases(struct scheduler *c, const struct view *v)
 	return n;
 }
 
-static enum scheduler_action fail_ownerless(struct scheduler *c, const struct view *v,
-					    const struct operation *op, const char *why)
+static struct scheduler_decision fail_ownerless(struct scheduler *c, const struct view *v,
+						const struct operation *op, const char *why)
 {
 	char text[WIRE_OPERATION_FAILURE_MAX];
 
@@ -268,28 +308,63 @@ static enum scheduler_action fail_ownerless(struct scheduler *c, const struct vi
 		 op->r.stored ? "the completed changes stay, so apply the file again" :
 				"nothing was changed");
 	end(c, v, op, WIRE_OPERATION_STATE_FAILED, text);
-	return SCHEDULER_EXPIRE;
+	return (struct scheduler_decision){ .action = SCHEDULER_EXPIRE };
 }
 
-static enum scheduler_action expire(struct scheduler *c, const struct view *v, uint32_t watches)
+/* If the update fails, the task finds no entry and is released. */
+static struct scheduler_decision adopt(struct scheduler *c, const struct view *v,
+				       struct operation op)
 {
+	struct operation_update *u = &c->update;
+	int task = scheduler_add(c, c->nonce += c->nonce == UINT64_MAX ? 2 : 1, "", op.r.person);
+
+	if (task < 0)
+		return (struct scheduler_decision){ .action = SCHEDULER_WAIT };
+	c->tasks[task].id = op.id;
+	c->tasks[task].attempt = op.r.attempts;
+	c->tasks[task].renewed_ns = v->now_ns;
+	op.r.node = c->node;
+	op.r.nonce = c->nonce;
+	op.r.machine = bytes_str(c->machine);
+	operation_put(u, &op);
+	u->v[u->n++] =
+		touch(OPERATION_LEASE_KIND, u->name, entry_of(v->s, OPERATION_LEASE_KIND, op.id));
+	return (struct scheduler_decision){ SCHEDULER_ADOPT, (uint32_t)task };
+}
+
+static bool outlives_owner(const struct operation *op)
+{
+	return op->r.has_replacement && !MUTANT(operation_not_adopted);
+}
+
+static struct scheduler_decision expire(struct scheduler *c, const struct view *v, uint32_t watches)
+{
+	struct scheduler_decision d;
 	struct operation op;
 
 	operation_for_each(own, v->s) {
 		if (!own.r.ended && is_own(c, &own) && !has_task(c, &own))
-			return fail_ownerless(c, v, &own, "no longer has its input");
+			return outlives_owner(&own) ?
+				       adopt(c, v, own) :
+				       fail_ownerless(c, v, &own, "no longer has its input");
 	}
 	for (const struct lease_watch *w = c->watches; w < c->watches + watches; w++) {
-		if (v->now_ns - w->since_ns <= OPERATION_LEASE_NS + c->delay_ns ||
+		const uint64_t silent_ns = v->now_ns - w->since_ns;
+
+		if (silent_ns <= OPERATION_LEASE_NS + c->delay_ns ||
 		    !operation_find(v->s, w->id, &op))
 			continue;
-		fail_ownerless(c, v, &op, "has stopped responding");
+		if (outlives_owner(&op) && !c->has_vnoded && silent_ns <= OPERATION_RELUCTANCE_NS)
+			continue;
+		if (outlives_owner(&op))
+			return adopt(c, v, op);
+		d = fail_ownerless(c, v, &op, "has stopped responding");
 		/* The removal of the lease loses against a renewal that this copy lacks. */
-		c->update.v[1].conditional = true;
+		c->update.v[1].conditional = !MUTANT(operation_expires_renewed);
 		c->update.v[1].expected = w->version;
-		return SCHEDULER_EXPIRE;
+		return d;
 	}
-	return SCHEDULER_WAIT;
+	return (struct scheduler_decision){ .action = SCHEDULER_WAIT };
 }
 
 struct scheduler_decision scheduler_next(struct scheduler *c, const struct desired_state *s,
@@ -305,7 +380,7 @@ struct scheduler_decision scheduler_next(struct scheduler *c, const struct desir
 		if (action)
 			return (struct scheduler_decision){ action, i };
 	}
-	return (struct scheduler_decision){ .action = expire(c, &v, watches) };
+	return expire(c, &v, watches);
 }
 
 void operations_check(const struct desired_state *s)
@@ -322,10 +397,10 @@ void operations_check(const struct desired_state *s)
 
 		xassert(!r->ended == !operation_has_ended(r->state));
 		xassert(!r->ended == !!entry_of(s, OPERATION_LEASE_KIND, op.id));
-		xassert(r->attempts <= OPERATION_ATTEMPTS_MAX);
+		xassert(r->attempts <= attempts_max(&op));
 		xassert(r->ended || !r->attempts == (r->state == WIRE_OPERATION_STATE_QUEUED));
 		/* At most one changes the grid, and none has overtaken an earlier one. */
 		xassert(!r->attempts || !v.blocker || op.id <= v.blocker);
-		xassert(!r->stored || r->attempts);
+		xassert((!r->stored && !r->has_replacement) || r->attempts);
 	}
 }

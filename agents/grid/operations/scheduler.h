@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Decides when a node submits, starts, resumes, stops, ends or expires an operation. The caller does the I/O.
+ * Decides when a node submits, starts, resumes, stops, ends, adopts or expires an operation. The caller does the I/O.
  *
  * Operations run in the order of their numbers. A state never moves back, and a copy of the desired
  * state that has an operation has all earlier ones, so an old copy can only delay a start.
@@ -18,15 +18,24 @@
 #define OPERATIONS_KEPT_MAX    48
 /* Jobs for one operation. */
 #define OPERATION_ATTEMPTS_MAX 3
+/* The same for one whose replacement is not settled. */
+#define OPERATION_SETTLINGS_MAX 64
 #define OPERATION_RENEW_NS     (5 * ENV_SEC)
 /* Another node ends an operation after it has seen no renewal for this long. No clocks are compared. */
 #define OPERATION_LEASE_NS     (30 * ENV_SEC)
+/* The bound of &scheduler.delay_ns. */
+#define OPERATION_DELAY_NS	(10 * ENV_SEC)
+/* After a job could not settle a replacement, its owner lets the lease expire, because another node may do better. */
+#define OPERATION_PAUSE_NS	(OPERATION_LEASE_NS + OPERATION_DELAY_NS + OPERATION_RENEW_NS)
+/* A node without vnoded leaves a replacement to the others for this long. */
+#define OPERATION_RELUCTANCE_NS (10 * OPERATION_LEASE_NS)
 
 enum task_job { TASK_IDLE, TASK_RUNNING, TASK_STOPPING };
 
 /**
- * struct operation_task - an operation whose input this node has
+ * struct operation_task - an operation whose input this node has, or that it has adopted
  * @nonce: random; 0 in a free slot
+ * @command: what it does
  * @person: who submitted it
  * @id: 0 until its entry has been seen
  * @attempt: the number of its latest job
@@ -35,10 +44,13 @@ enum task_job { TASK_IDLE, TASK_RUNNING, TASK_STOPPING };
  * @status: see &wire_operation_result
  * @version: the same
  * @failure: the same
+ * @settled: the same
  * @renewed_ns: when its lease was last written
+ * @paused_ns: it starts no job and renews no lease before this time
  */
 struct operation_task {
 	uint64_t nonce;
+	const char *command;
 	char person[WIRE_OPERATION_RECORD_PERSON_LEN_MAX + 1];
 	uint64_t id;
 	uint32_t attempt;
@@ -47,7 +59,9 @@ struct operation_task {
 	uint32_t status;
 	uint64_t version;
 	char failure[WIRE_OPERATION_FAILURE_MAX + 1];
+	bool settled;
 	uint64_t renewed_ns;
+	uint64_t paused_ns;
 };
 
 /* The lease of the operation @id has had this @version since @since_ns. */
@@ -58,10 +72,12 @@ struct lease_watch {
 };
 
 /**
- * struct scheduler - zeroed but for the first three fields
+ * struct scheduler - zeroed but for the first five fields
  * @node: this node
  * @machine: its name
  * @delay_ns: random, and added to the lease, so that not all nodes expire it at once
+ * @nonce: random at first; counted up for each adopted operation
+ * @has_vnoded: this machine runs vnoded now
  * @tasks: in no order
  * @watches: for the operations of other nodes
  * @update: the changes of a decision to write
@@ -71,6 +87,8 @@ struct scheduler {
 	struct xos_id node;
 	const char *machine;
 	uint64_t delay_ns;
+	uint64_t nonce;
+	bool has_vnoded;
 	struct operation_task tasks[OPERATIONS_ACTIVE_MAX];
 	struct lease_watch watches[OPERATIONS_ACTIVE_MAX];
 	struct operation_update update;
@@ -83,6 +101,7 @@ struct scheduler {
  * @SCHEDULER_SUBMIT: store &scheduler.update. After an error other than a conflict, call scheduler_withdraw()
  * @SCHEDULER_WRITE: store &scheduler.update. After an error it is decided again
  * @SCHEDULER_EXPIRE: the same, for an operation that has lost its owner
+ * @SCHEDULER_ADOPT: the same, for one that has a replacement. The task is new, and its jobs have no input
  * @SCHEDULER_ACCEPT: the task has its number; respond to the client
  * @SCHEDULER_REFUSE: the grid has OPERATIONS_ACTIVE_MAX operations; respond, and free the input
  * @SCHEDULER_START: start a job, and call scheduler_job_ended() later
@@ -94,6 +113,7 @@ enum scheduler_action {
 	SCHEDULER_SUBMIT,
 	SCHEDULER_WRITE,
 	SCHEDULER_EXPIRE,
+	SCHEDULER_ADOPT,
 	SCHEDULER_ACCEPT,
 	SCHEDULER_REFUSE,
 	SCHEDULER_START,
@@ -107,8 +127,9 @@ struct scheduler_decision {
 	uint32_t task;
 };
 
-/* Take a new input. @nonce is not 0. Return: the index of its task, or -EBUSY. */
-[[nodiscard]] int scheduler_add(struct scheduler *c, uint64_t nonce, struct bytes person);
+/* Take a new input. @nonce is not 0, and @command is a literal. Return: the index of its task, or -EBUSY. */
+[[nodiscard]] int scheduler_add(struct scheduler *c, uint64_t nonce, const char *command,
+				struct bytes person);
 /* Drop a task that has no number yet. It never runs, even if its entry has been stored. */
 void scheduler_withdraw(struct scheduler *c, uint32_t task);
 /* @result is NULL if the job was killed, or could not be started. */

@@ -12,6 +12,7 @@
 #include <common/base/crc32c.h>
 #include <dserver/grid/leaderless.h>
 #include <grid/desired/sites.h>
+#include <grid/operations/replacement.h>
 #include <vnode/lifecycle/registry.h>
 
 #include "gateway/gateway.h"
@@ -124,7 +125,7 @@ static void release(struct vnoded *d, const struct desired_state *state,
 	update(d, e->name, e, buf_bytes(&value));
 }
 
-/* Was its program deleted, or given another vip? */
+/* Was its program deleted, or given another vip? A restore in place may still undo either. */
 static bool abandoned(struct vnoded *d, const struct desired_entry *e)
 {
 	char name[XOS_ADDR_STR_MAX];
@@ -133,7 +134,8 @@ static bool abandoned(struct vnoded *d, const struct desired_entry *e)
 	struct xos_addr addr;
 	struct listing l;
 
-	if (vip_spec_decode(e->value, &spec) || !spec.owner.len)
+	if (vip_spec_decode(e->value, &spec) || !spec.owner.len ||
+	    replacement_is_running(desired_current(d->agent.desired), spec.owner))
 		return false;
 	if (!registry_find(d, spec.owner, &l))
 		return true;

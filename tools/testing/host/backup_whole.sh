@@ -71,8 +71,7 @@ run_ok "and its file also opens earlier backups" x backup verify plain identity 
 writes=$(temporary_writes backup sealed encrypt "$(age-keygen -y own.key)")
 is "$? $(grep -cE 'apricot|marmalade|quince' <<<"$writes")" "0 0" "an encrypted backup writes no clear temporary file"
 writes=$(temporary_writes restore sealed replace vnode db identity own.key)
-is "$? $(grep -cE 'apricot|marmalade|quince' <<<"$writes") $(grep -c -m1 previous <<<"$writes")" "0 0 1" \
-	"nor does its restore, which saves the present state"
+is "$? $(grep -cE 'apricot|marmalade|quince' <<<"$writes")" "0 0" "nor does its restore"
 
 # --- restore in place -------------------------------------------------------------------------
 sql db "UPDATE t SET \"'quince'\" = 'newer'" >out

@@ -62,15 +62,6 @@ run_fail_with 'returning to the previous state' "a replacement that fits on no m
 	vnode restore shop shop.backup replace memory 999G
 is "$(state)" "v2 live wednesday" "and the program runs with the data that it had"
 
-# The command dies at its second message, after it has saved the state; the test deletes the program instead.
-# shellcheck disable=SC2094
-strace -o trace -P "$PWD/messages" -e inject=write:signal=KILL:when=4 \
-	"$XOS_BIN/xosctl" -r "$g/0/run" vnode restore shop shop.backup replace 2>messages
-compgen -G '*/placement-*' >out || bail "the restore was not interrupted: $(<messages)"
-vnode delete shop >out
-holds "an interrupted restore is repeated" vnode restore shop shop.backup replace
-is "$(state)" "v2 live monday" "and still keeps the definition"
-
 holds "the program is restored with its definition" vnode restore shop shop.backup replace definition
 is "$(state)" "v1 sandbox monday" "which is that of the backup"
 

@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 28
+plan 24
 
 NODES=4 NET=34
 adds=60
@@ -51,22 +51,6 @@ is "$(ctl 4 vnode call counter session "$session" 1 add 7)" "7 1" "what its sess
 ctl 4 vnode call counter log | sort >"$d/there"
 { echo 7; cut -d' ' -f1 "$d/before"; } | sort >"$d/told"
 is "$(comm -13 "$d/there" "$d/told" | wc -l)" 0 "all that was acknowledged before the backup is there"
-mkdir -p "$d/tmp/xosctl.left" && cp "$d/file" "$d/tmp/xosctl.left/previous"
-(umask 077 && printf counter >"$d/tmp/xosctl.left/previous.name")
-matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'saved virtual node counter in .*/previous' \
-	"the file of an interrupted restore is named with its virtual node"
-mv "$d/tmp/xosctl.left/previous"{,.part}
-matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'previous.part is incomplete' \
-	"and so is one that was not written to its end"
-ln -s xosctl.left "$d/tmp/xosctl.link"
-is "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1 | grep -o 'xosctl\.l[a-z]*')" xosctl.left \
-	"a symbolic link to its directory is not named"
-if chown 65534 "$d/tmp/xosctl.left" 2>/dev/null; then
-	is "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1 | grep -c 'xosctl\.left')" 0 \
-		"another user's directory is not named"
-else
-	skip "another user's directory is not named" "no other user is available"
-fi
 run_ok "it can go again" ctl 4 vnode delete counter
 
 # The command is killed before its first message, then before its second, and so on.

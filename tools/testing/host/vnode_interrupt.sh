@@ -16,14 +16,6 @@ vnode() { "${command[@]}" "$@"; }
 placement() { vnode show "$1" | grep -o 'desired replicas.*'; }
 has_replica() { ctl "$1" -j vnode show | jq_true "any(.name == \"$2\")"; } # node, name
 
-# The command dies at its first message, which precedes the deletion; the test does that instead.
-interrupt_restore() { # name
-	mkdir -p "$1.tmp"
-	# shellcheck disable=SC2094
-	TMPDIR=$PWD/$1.tmp strace -o trace -P "$PWD/messages" -e inject=write:signal=KILL \
-		"${command[@]}" restore "$1" "$1.backup" replace 2>messages
-	compgen -G "$1.tmp/*/placement-*" && vnode delete "$1"
-}
 app=(app stopped replicas 3 data "$XOS_TMP/app" size 32M port 80 listen 2000 source client -- true)
 vnode deploy sum vn-counter.so >/dev/null || bail "no service"
 vnode run "${app[@]}" >/dev/null || bail "no program"
@@ -31,12 +23,10 @@ run_fail_with 'exists already' "a repeated run does not blame its own port" vnod
 for name in sum app; do
 	wait_until 60 vnode backup $name $name.backup
 	wait_until 60 vnode place $name replicas 2 where 'machine != m2'
-	TMPDIR=$PWD run_fail_with 'too few machines.*nothing was changed' "a restore of $name checks its query first" \
+	run_fail_with 'too few machines.*nothing was changed' "a restore of $name checks its query first" \
 		vnode restore $name $name.backup replace where 'machine == absent'
-	wait_until 120 interrupt_restore $name
-	TMPDIR=$PWD/$name.tmp run_ok "the restore of $name is repeated" vnode restore $name $name.backup replace
+	holds "$name is restored" vnode restore $name $name.backup replace
 	is "$(placement $name)" 'desired replicas 2  where machine != m2' "and keeps the placement"
-	prints_nothing "which no later restore inherits" find $name.tmp -name 'placement*'
 done
 wait_until 60 eval 'ctl 0 node drain m2 force wait 0; ctl 2 attr show | grep ^drained'
 run_fail_with 'too few machines.*2 of 3' "a drained machine takes no new replica" \
@@ -87,50 +77,16 @@ done
 signal_majority() { cat "$g"/[12]/{,vnoded.}pid | xargs kill "-$1"; }
 unlisted() { vnode show all >shown 2>&1 && ! grep -w "$1" shown; }
 wait_until 60 vnode backup slow1 slow1.backup
-matches "$(TMPDIR=$PWD vnode restore slow1 slow1.backup replace 2>&1 && vnode show slow1)" \
+matches "$(vnode restore slow1 slow1.backup replace 2>&1 && vnode show slow1)" \
 	'lacks replicas|done.*voters 3' "a restore waits for the replicas of a service"
 wait_until 120 eval 'vnode show slow1 | grep "voters 3"'
-wait_until 120 interrupt_restore slow1
-matches "$(TMPDIR=$PWD/slow1.tmp vnode restore slow1 slow1.backup replace 2>&1 && vnode show slow1)" \
-	'lacks replicas|done.*voters 3' "also when it is repeated"
-wait_until 120 eval 'vnode show slow1 | grep "voters 3"'
-# This restore stops at the message between its last check and the deletion.
-wait_until 60 vnode call slow0 add 5
-wait_until 60 vnode backup slow0 slow0.backup
-wait_until 60 vnode call slow0 add 1
-mkdir slow0.tmp
-restore_slow0() { TMPDIR=$PWD/slow0.tmp vnode restore slow0 "$1" replace; }
-restore_and_stop() {
-	rm -rf trace slow0.tmp/*
-	ASAN_OPTIONS=detect_leaks=0 TMPDIR=$PWD/slow0.tmp spawn strace -o trace -P "$PWD/late" -e inject=write:signal=STOP:when=1 \
-		sh -c 'echo $$ >late.pid && exec "$@" 2>late' - "${command[@]}" restore slow0 slow0.backup replace
-	late=$!
-	wait_until 60 grep 'stopped by SIGSTOP' trace || bail "the restore does not stop"
-}
-restore_and_stop
 signal_majority STOP
-TMPDIR=$PWD run_fail_with 'Error: the store is unavailable' "it is refused on a machine that is cut off" \
+run_fail_with 'Error: the store is unavailable' "it is refused on a machine that is cut off" \
 	vnode restore slow1 slow1.backup replace
 holds "and deletes nothing" has_replica 0 slow1
-kill -CONT "$(<late.pid)"
-wait $late
-matches "$(<late)" 'deleted, except.*backup was not loaded.*repeat the command.*restore slow0 /.*/previous replace' \
-	"a deletion without a majority is incomplete, and the restore says how to continue"
-run_fail_with 'Error: the store is unavailable' "the repeated one waits for the majority" restore_slow0 slow0.backup
+run_fail_with 'deleted, except' "a deletion without a majority is incomplete" vnode delete slow0 force
 signal_majority CONT
 holds "it completes when the machines continue" wait_until 60 unlisted slow0
-wait_until 60 restore_slow0 slow0.backup
-matches "$(vnode call slow0 get)" '^5 ' "the restore can then be finished"
-wait_until 60 restore_slow0 "$(grep -om1 '/[^ ]*/previous' late)"
-matches "$(vnode call slow0 get)" '^6 ' "or undone"
-
-restore_and_stop
-wait_until 60 restore_slow0 slow0.backup
-wait_until 60 vnode call slow0 add 4
-kill -CONT "$(<late.pid)"
-wait $late
-matches "$? $(<late) $(vnode call slow0 get)" '^2 .*another command has replaced slow0.* 9 ' \
-	"a restore deletes no virtual node that it has not saved"
 
 # These replicas never receive the request.
 wait_until 60 vnode call slow1 add 7

@@ -134,7 +134,7 @@ static int cancel(struct args *args)
 
 static const struct command commands[] = {
 	{ "show", "[ N ]", "the latest operations, or one of them", show },
-	{ "cancel", "N", "begin no further step of it; completed changes stay", cancel },
+	{ "cancel", "N", "begin no further step of it; a restore is undone", cancel },
 	{ 0 },
 };
 

@@ -152,28 +152,6 @@ static void keep_options(struct definition *d, const struct deployed *present, c
 	d->size = old->size;
 }
 
-static int pin_image(struct definition *d, const struct wire_prog_spec *old, const struct doc *t)
-{
-	const char *name = input_name("image", t->key);
-	const struct bytes *resolved = input_find(&inputs.resolved, name);
-	struct buf b = scratch_buf(d->spec.image.len ? DESIRED_VALUE_MAX : 0);
-	struct wire_operation_image image;
-	int status = EXIT_OK;
-
-	if (resolved &&
-	    (wire_set_decode(&wire_operation_image_set, *resolved, &image) || !image.digest.len))
-		resolved = NULL;
-	if (inputs_submitted() && d->spec.image.len)
-		status = oci_adopt(d, old, resolved ? &image : NULL);
-	status = status ?: oci_pin(d, old, doc_path(t, "."));
-	image = (struct wire_operation_image){ d->spec.image, d->spec.image_digest,
-					       d->spec.image_config };
-	if (status == EXIT_OK && image.name.len &&
-	    !wire_set_encode(&wire_operation_image_set, &image, &b))
-		input_record(&inputs.resolved, name, buf_bytes(&b));
-	return status;
-}
-
 static int take_definition(struct program_step *x, const struct doc *t)
 {
 	const struct definition *old = x->old.program;
@@ -186,7 +164,9 @@ static int take_definition(struct program_step *x, const struct doc *t)
 	if (old)
 		keep_options(d, &x->old, t);
 	status = doc_options(t, program_words, d);
-	status = status ?: pin_image(d, old ? &old->spec : NULL, t);
+	status = status ?:
+			  oci_pin(d, old ? &old->spec : NULL, doc_path(t, "."),
+				  input_name("image", t->key));
 	d->ports.given = true;
 	if (status == EXIT_OK && !d->spec.command.len && !d->spec.image.len)
 		return fail(EXIT_SYNTAX, "%s: 'command' or 'image' is required", t->key);

@@ -73,7 +73,7 @@ static int submit(struct wire_operation_submit *m, struct wire_operation_item *o
 		return status;
 	if (agent_level(AGENT_XOSD) < FEATURE_LEVEL_0_5)
 		return fail(EXIT_REFUSED,
-			    "xosd runs an earlier release; restart it before you apply a file");
+			    "xosd runs an earlier release; restart it, and repeat the command");
 	m->seq = client_next_seq(c);
 	m->files = (struct wire_operation_file_list){ .v = inputs.files.v, .n = inputs.files.n };
 	m->resolved =

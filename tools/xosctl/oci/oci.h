@@ -3,8 +3,6 @@
 #ifndef _XOS_XOSCTL_OCI_OCI_H
 #define _XOS_XOSCTL_OCI_OCI_H
 
-#include <common/wire/generated/operation.h>
-
 #include "program/program_impl.h"
 
 /* pin.c */
@@ -12,14 +10,10 @@ extern const struct word_type image_type, entrypoint_type;
 /*
  * Give @d the digest and the defaults of its reference. @old is NULL for a new program. @file_dir is
  * the directory of the grid file, whose tags keep their digests; NULL for a command line.
+ * The command records the result as its @input, and the worker takes it only from there.
  */
-int oci_pin(struct definition *d, const struct wire_prog_spec *old, const char *file_dir);
-/*
- * For the worker, before oci_pin(): give @d the @image that the command has found. With NULL, the
- * reference must mean the image of @old. This reads neither a file nor a registry.
- */
-int oci_adopt(struct definition *d, const struct wire_prog_spec *old,
-	      const struct wire_operation_image *image);
+int oci_pin(struct definition *d, const struct wire_prog_spec *old, const char *file_dir,
+	    const char *input);
 /* Is the stored reference @name an archive or a tag, and not just a repository? */
 bool oci_can_change(const char *name);
 

@@ -4,8 +4,6 @@
 
 #include <unistd.h>
 
-#include <common/base/assert.h>
-
 #include "gridfile/inputs.h"
 #include "source.h"
 
@@ -68,7 +66,6 @@ static int choose_image(struct definition *d, const struct wire_prog_spec *old,
 	struct wire_prog_spec *s = &d->spec;
 	int status;
 
-	xassert(!inputs_submitted());
 	status = oci_parse(scratch_text(s->image), file_dir ?: ".", source);
 	if (status != EXIT_OK)
 		return status;
@@ -106,8 +103,9 @@ static int check_unchanged(struct bytes reference, const struct wire_prog_spec *
 	return input_missing(scratch_printf("the image %.*s", TEXT(reference)));
 }
 
-int oci_adopt(struct definition *d, const struct wire_prog_spec *old,
-	      const struct wire_operation_image *image)
+/* With NULL, the reference must mean the image of @old. This reads neither a file nor a registry. */
+static int adopt_image(struct definition *d, const struct wire_prog_spec *old,
+		       const struct wire_operation_image *image)
 {
 	struct wire_prog_spec *s = &d->spec;
 	int status = image ? EXIT_OK : check_unchanged(s->image, old);
@@ -123,6 +121,29 @@ int oci_adopt(struct definition *d, const struct wire_prog_spec *old,
 	else
 		d->new_image = scratch_alloc(sizeof(*d->new_image));
 	return EXIT_OK;
+}
+
+static int find_image(struct definition *d, const struct wire_prog_spec *old, const char *file_dir,
+		      const char *input)
+{
+	const struct bytes *resolved = input_find(&inputs.resolved, input);
+	struct buf b = scratch_buf(DESIRED_VALUE_MAX);
+	struct wire_operation_image image;
+	int status;
+
+	if (inputs_submitted()) {
+		const bool valid = resolved &&
+				   !wire_set_decode(&wire_operation_image_set, *resolved, &image) &&
+				   image.digest.len;
+
+		return adopt_image(d, old, valid ? &image : NULL);
+	}
+	status = choose_image(d, old, file_dir);
+	image = (struct wire_operation_image){ d->spec.image, d->spec.image_digest,
+					       d->spec.image_config };
+	if (status == EXIT_OK && !wire_set_encode(&wire_operation_image_set, &image, &b))
+		input_record(&inputs.resolved, input, buf_bytes(&b));
+	return status;
 }
 
 static int default_ports(struct definition *d)
@@ -180,7 +201,8 @@ static int default_data(struct definition *d, const struct wire_prog_spec *old)
 	return EXIT_OK;
 }
 
-int oci_pin(struct definition *d, const struct wire_prog_spec *old, const char *file_dir)
+int oci_pin(struct definition *d, const struct wire_prog_spec *old, const char *file_dir,
+	    const char *input)
 {
 	const struct wire_prog_spec *s = &d->spec;
 	const struct wire_prog_image *image = &s->image_config;
@@ -189,7 +211,7 @@ int oci_pin(struct definition *d, const struct wire_prog_spec *old, const char *
 	if (!s->image.len)
 		return s->has_entrypoint ? fail(EXIT_SYNTAX, "'entrypoint' needs an 'image'") :
 					   EXIT_OK;
-	status = s->image_digest.len ? EXIT_OK : choose_image(d, old, file_dir);
+	status = s->image_digest.len ? EXIT_OK : find_image(d, old, file_dir, input);
 	if (status != EXIT_OK)
 		return status;
 	if (!s->command.len &&

@@ -13,20 +13,26 @@
 
 #include "backup/backup.h"
 #include "backup/lack.h"
+#include "backup/spool.h"
 #include "cmd/text.h"
 #include "desired.h"
 #include "failure.h"
 #include "gridfile/change.h"
+#include "gridfile/inputs.h"
 #include "gridfile/vnodes.h"
 #include "migrate/program_backup.h"
 #include "oci/oci.h"
+#include "oci/source.h"
+#include "vnode/replace.h"
 
 /* Version 3 has added the mark of a backup without a leader. */
 #define VERSION		  3
 #define COMPRESSION_LEVEL 1
 
+/* @used: the bytes of its changes. */
 struct summary {
 	uint32_t version;
+	uint64_t used;
 	bool alone;
 	char name[WIRE_VN_NAME_MAX + 1];
 	char where[WIRE_DEPLOY_WHERE_MAX + 1];
@@ -40,6 +46,23 @@ struct packer {
 	ZSTD_CCtx *zstd;
 	struct buf changes;
 };
+
+struct filter {
+	bool annex;
+	change_fn take;
+	void *ctx;
+};
+
+static int filter_change(void *filter, struct bytes change)
+{
+	const struct filter *f = filter;
+	struct wire_vol_change m;
+	struct bytes rest = change;
+
+	if (!volume_change_next(&rest, &m) || (m.offset >= VOLUME_ANNEX) != f->annex)
+		return EXIT_OK;
+	return f->take(f->ctx, change);
+}
 
 static int put_message(struct backup_file *f, const struct wire_msg *type, const void *m)
 {
@@ -73,13 +96,17 @@ static int put_change(void *packer, struct bytes change)
 					    buf_append(&p->changes, change.data, change.len));
 }
 
-static int put_volume(struct backup_file *f, struct remote *r)
+static int put_volume(struct backup_file *f, struct remote *r, bool only_annex)
 {
 	struct packer p = { f, ZSTD_createCCtx(),
 			    buf_of(LARGE_STATIC(WIRE_VOL_BATCH_MAX), WIRE_VOL_BATCH_MAX) };
-	int status = p.zstd ? transfer_download(r, put_change, &p, NULL) :
-			      backup_write_status(f, -ENOMEM);
+	int status = p.zstd ? EXIT_OK : backup_write_status(f, -ENOMEM);
 
+	if (status == EXIT_OK && only_annex)
+		status = transfer_download(r, filter_change,
+					   &(struct filter){ true, put_change, &p }, NULL);
+	else if (status == EXIT_OK)
+		status = transfer_download(r, put_change, &p, NULL);
 	status = status ?: put_frame(&p);
 	ZSTD_freeCCtx(p.zstd);
 	return status;
@@ -100,7 +127,7 @@ static int unpack(uint16_t type, struct bytes msg, struct bytes *changes)
 	return ZSTD_isError(changes->len) ? -EBADMSG : 0;
 }
 
-/* Pass the changes to @take, if given. @next is the message after them, or empty if one is invalid. */
+/* Pass the changes to @take. @next is the message after them, or empty if one is invalid. */
 static int read_changes(struct backup_file *f, uint32_t version, change_fn take, void *ctx,
 			struct bytes *next)
 {
@@ -120,31 +147,39 @@ static int read_changes(struct backup_file *f, uint32_t version, change_fn take,
 			break;
 		for (struct bytes first = rest;
 		     status == EXIT_OK && volume_change_next(&rest, &change); first = rest)
-			status = take ? take(ctx, bytes_of(first.data, first.len - rest.len)) :
-					EXIT_OK;
+			status = take(ctx, bytes_of(first.data, first.len - rest.len));
 	}
 	next->len = 0;
 	return status;
 }
 
-int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas, struct bytes where,
-		   const char **lacks)
+/* This sets @head->alone. */
+static int write_backup(struct backup_file *to, struct wire_prog_file *head, bool only_annex)
 {
-	struct wire_prog_file head = {
-		.version = VERSION, .name = name, .replicas = replicas, .where = where
-	};
-	struct remote r = { .name = name };
+	struct remote r = { .name = head->name };
 	int status = remote_status_anyway(&r);
 
-	head.alone = r.here;
-	status = status ?: put_message(to, &wire_prog_file_msg, &head) ?: put_volume(to, &r);
-	if (status == EXIT_OK && head.alone)
-		lack_add(lacks, VNODE_BACKUP_ALONE);
+	head->version = VERSION;
+	head->alone = r.here;
+	status = status						    ?:
+			 put_message(to, &wire_prog_file_msg, head) ?:
+								      put_volume(to, &r, only_annex);
 	if (status == EXIT_OK)
 		status = put_message(to, &wire_vol_config_msg,
 				     &(struct wire_vol_config){ .size = r.status.size,
 								.meta = r.status.spec });
 	return status ?: backup_write_status(to, backup_finish(to));
+}
+
+int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas, struct bytes where,
+		   const char **lacks)
+{
+	struct wire_prog_file head = { .name = name, .replicas = replicas, .where = where };
+	int status = write_backup(to, &head, false);
+
+	if (status == EXIT_OK && head.alone)
+		lack_add(lacks, VNODE_BACKUP_ALONE);
+	return status;
 }
 
 bool program_backup_is(FILE *f)
@@ -154,6 +189,12 @@ bool program_backup_is(FILE *f)
 	backup_next(&(struct backup_file){ .f = f }, &type);
 	rewind(f);
 	return type == WIRE_PROG_FILE;
+}
+
+static int count_change(void *used, struct bytes change)
+{
+	*(uint64_t *)used += change.len;
+	return EXIT_OK;
 }
 
 static int read_whole(FILE *file, const char *path, struct summary *s)
@@ -174,7 +215,7 @@ static int read_whole(FILE *file, const char *path, struct summary *s)
 	d->replicas = head.replicas == PROGRAM_REPLICAS ? 0 : head.replicas;
 	s->version = head.version;
 	s->alone = head.alone;
-	read_changes(&f, head.version, NULL, NULL, &msg);
+	read_changes(&f, head.version, count_change, &s->used, &msg);
 	if (wire_vol_config_decode(msg, &config) || !backup_sum_ok(&f) ||
 	    spec_load(bytes_of(memcpy(s->spec, config.meta.data, config.meta.len), config.meta.len),
 		      &d->spec))
@@ -224,33 +265,19 @@ static int backup_contents(FILE *file, change_fn take, void *ctx)
 
 /* The files from which a volume is filled. The annex has the container images. */
 struct sources {
+	struct vnode_restore *restore;
+	const struct remote *created;
 	FILE *data;
 	FILE *annex;
 };
 
-struct filter {
-	bool annex;
-	change_fn take;
-	void *ctx;
-};
-
-static int filter_change(void *filter, struct bytes change)
-{
-	const struct filter *f = filter;
-	struct wire_vol_change m;
-	struct bytes rest = change;
-
-	if (!volume_change_next(&rest, &m) || (m.offset >= VOLUME_ANNEX) != f->annex)
-		return EXIT_OK;
-	return f->take(f->ctx, change);
-}
-
 static int restored_contents(void *sources, change_fn take, void *ctx)
 {
 	const struct sources *s = sources;
+	int status = replace_record(s->restore, s->created->group, true);
 
-	if (!s->annex)
-		return backup_contents(s->data, take, ctx);
+	if (status != EXIT_OK || !s->annex)
+		return status ?: backup_contents(s->data, take, ctx);
 	return backup_contents(s->data, filter_change, &(struct filter){ false, take, ctx }) ?:
 		       backup_contents(s->annex, filter_change,
 				       &(struct filter){ true, take, ctx });
@@ -277,23 +304,6 @@ int program_vip_release(const struct desired_entry *vip)
 		return fail(EXIT_REFUSED, "the entry of vip %s is damaged", vip->name);
 	c.value = buf_bytes(&b);
 	return desired_write(&c, 1, NULL);
-}
-
-/* vnoded removes the vip of a deleted program, and with it options such as "via". */
-static int delete_keeping_vip(const struct vnode_restore *from, const struct wire_prog_spec *spec)
-{
-	struct desired_state *state = NULL;
-	int status = spec->has_vip && !spec->https.len ? desired_read(&state) : EXIT_OK;
-	char text[XOS_ADDR_STR_MAX];
-	const struct desired_entry *e =
-		state ? desired_find(state, VIP_KIND, vip_entry_name(&spec->vip, text)) : NULL;
-
-	if (status == EXIT_OK)
-		status = vnode_restore_delete(from);
-	if (status == EXIT_OK && e)
-		status = program_vip_release(e);
-	free(state);
-	return status;
 }
 
 /* Release 0.3.0 let programs share a port. On a common machine, the other one would take it over. */
@@ -396,10 +406,21 @@ static bool needs_own_images(const struct wire_prog_spec *present,
 	       (present->image.len && !bytes_eq(present->image_digest, of_backup->image_digest));
 }
 
-/*
- * Set @from->present. It is read from the saved state if the program is gone, or if its images will
- * be: only that state's definition is sure to name the images in it.
- */
+/* The definition is read from that copy too, because only that is sure to name the images in it. */
+static int save_images(struct vnode_restore *from, struct summary *out)
+{
+	struct backup_file f = { .spooled = true };
+	int status = spool_open(&f.f);
+
+	from->saved_file = f.f;
+	status = status ?: write_backup(&f, &(struct wire_prog_file){ .name = from->name }, true);
+	if (status != EXIT_OK)
+		return status;
+	rewind(f.f);
+	return read_whole(f.f, "the copy of its images", out);
+}
+
+/* Set @from->present. */
 static int find_present(struct vnode_restore *from, const struct definition *of_backup,
 			enum vnode_restore_step step)
 {
@@ -414,11 +435,10 @@ static int find_present(struct vnode_restore *from, const struct definition *of_
 		return fail(EXIT_REFUSED,
 			    "cannot decode the definition; check that the versions match");
 	d->size = r.status.size;
-	if (status != EXIT_OK || (!runs && (!from->saved || from->definition)))
+	if (!runs)
 		return status;
-	if (!runs || (step == RESTORE_DELETE && needs_own_images(&d->spec, &of_backup->spec)))
-		status = vnode_restore_open_saved(from) ?:
-				 read_whole(from->saved_file, from->saved, &p->summary);
+	if (step == RESTORE_PREPARE && needs_own_images(&d->spec, &of_backup->spec))
+		status = save_images(from, &p->summary);
 	p->own_images = needs_own_images(&d->spec, &of_backup->spec);
 	d->replicas = of_backup->replicas;
 	d->where = of_backup->where;
@@ -455,13 +475,15 @@ static int choose_definition(struct vnode_restore *from, enum vnode_restore_step
 	int status = EXIT_OK;
 
 	if (step == RESTORE_CHECK ||
-	    (step == RESTORE_DELETE && from->purpose == RESTORE_REPLACE && !from->definition))
+	    (step == RESTORE_PREPARE && from->purpose == RESTORE_REPLACE && !from->definition))
 		status = find_present(from, d, step);
 	p = from->present;
 	if (status == EXIT_OK && p && !from->definition)
 		status = keep_definition(p, d);
 	*fallback = d->spec.fallback;
 	status = status ?: take_options(from->options, d, &checked);
+	if (status == EXIT_OK && d->new_image && inputs_submitted())
+		status = input_open(DEFINITION_IMAGE, &d->new_image->submitted);
 	/* The machines of an earlier placement may be lost. One from the command line must fit. */
 	d->takes_fewer = d->replicas == replicas && d->where == where;
 	if (status == EXIT_OK && p && step == RESTORE_CHECK)
@@ -512,7 +534,8 @@ static void report_fit(struct vnode_restore *from, const struct definition *d, b
 static int create(struct vnode_restore *from, struct remote *r, struct definition *d)
 {
 	const struct present *p = from->definition ? NULL : from->present;
-	struct sources sources = { from->file, p && p->own_images ? from->saved_file : NULL };
+	struct sources sources = { from, r, from->file,
+				   p && p->own_images ? from->saved_file : NULL };
 	bool was_stopped = d->spec.stopped;
 	int status;
 
@@ -522,7 +545,6 @@ static int create(struct vnode_restore *from, struct remote *r, struct definitio
 	d->unmatched = d->takes_fewer && !d->replicas_min && d->where && *d->where &&
 		       !vnode_restore_count_machines(bytes_str(d->where), 1);
 	status = program_create(r, d, restored_contents, &sources);
-	from->group = r->group;
 	if (status == EXIT_OK)
 		report_fit(from, d, was_stopped);
 	return status;
@@ -542,8 +564,9 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 			from->placement.replicas == PROGRAM_REPLICAS ? 0 : from->placement.replicas;
 		d->where = from->placement.where;
 	}
+	from->size = s.used;
 	d->prefer = (struct wire_addr_list){ .v = from->hosts, .n = from->hosts_n };
-	d->shares_ports = from->purpose == RESTORE_ROLLBACK || from->purpose == RESTORE_GRID;
+	d->shares_ports = from->purpose == RESTORE_GRID;
 	if (status == EXIT_OK && s.alone)
 		status = vnode_restore_check_alone(from, step);
 	status = status ?: choose_definition(from, step, d, &fallback);
@@ -552,10 +575,12 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 		status = stop_without_secret(d, &secret);
 	if (status == EXIT_OK && step != RESTORE_CREATE && !(from->early && from->definition))
 		status = check_replacement(r.name, d) ?: oci_prepare(d);
+	if (status == EXIT_OK && d->new_image && inputs.mode == INPUTS_RECORDED)
+		status = input_upload(DEFINITION_IMAGE, oci_packed(d));
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status ?: check_machines(from, d);
-	if (step == RESTORE_DELETE)
-		return delete_keeping_vip(from, &d->spec);
+	if (step == RESTORE_PREPARE)
+		return EXIT_OK;
 	if (from->purpose == RESTORE_REPLACE)
 		d->shares_ports = port_is_reserved(r.name, d->where, &d->spec);
 	if (fallback.len && !d->new_image && !secret)

@@ -12,6 +12,7 @@
 #include <vnode/runner/loop.h>
 
 #include "cmd/select_where.h"
+#include "gridfile/inputs.h"
 #include "oci/oci.h"
 #include "variables.h"
 #include "vip/site.h"
@@ -193,6 +194,16 @@ static const char *resolve_command(const char *name, char *path)
 	return name;
 }
 
+/* The worker has another PATH. */
+static const char *find_command(const char *name, char *path)
+{
+	const struct bytes *submitted = input_find(&inputs.resolved, "command");
+	const char *found = submitted ? scratch_text(*submitted) : resolve_command(name, path);
+
+	input_record(&inputs.resolved, "command", bytes_str(found));
+	return found;
+}
+
 static int set_command(struct definition *d, const char *first, struct args *args)
 {
 	struct buf b = buf_of(d->command, sizeof(d->command));
@@ -289,7 +300,7 @@ static int take_option(struct args *args, struct definition *d)
 		return args->argc ? set_command(d, args_next(args), args) : EXIT_OK;
 	if (!args->argc || !**args->argv)
 		return fail(EXIT_SYNTAX, "a command is expected after --");
-	return set_command(d, resolve_command(args_next(args), path), args);
+	return set_command(d, find_command(args_next(args), path), args);
 }
 
 int definition_parse(struct args *args, struct definition *d)
@@ -299,7 +310,9 @@ int definition_parse(struct args *args, struct definition *d)
 
 	while (status == EXIT_OK && args->argc)
 		status = take_option(args, d);
-	return status ?: oci_pin(d, old.command.len || old.image.len ? &old : NULL, NULL);
+	return status ?:
+			oci_pin(d, old.command.len || old.image.len ? &old : NULL, NULL,
+				DEFINITION_IMAGE);
 }
 
 static int check_options(const struct definition *d)

@@ -83,6 +83,9 @@ struct definition {
 	uint8_t encoded[WIRE_VOL_META_MAX];
 };
 
+/* The input (gridfile/inputs.h) for the image that a command line names. */
+#define DEFINITION_IMAGE "image"
+
 /* Damaged extents of a download, and the numbers of the first bad blocks, each after a space. */
 struct damage {
 	uint64_t extents;

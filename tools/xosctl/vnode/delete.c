@@ -73,20 +73,28 @@ static int request_deletion(struct client *c, struct wire_vctl_delete m)
 	return err;
 }
 
-int vnode_discard(struct bytes name, bool only_group, uint64_t group)
+static int delete_by_force(struct wire_vctl_delete m, int *err)
 {
-	const struct wire_vctl_delete m = {
-		.name = name,
-		.everywhere = true,
-		.group = group,
-		.has_group = only_group,
-		.force = true,
-		.purge = true,
-	};
 	struct client *c;
 	int status = agent_open(AGENT_VNODED, &c);
 
-	return status ?: agent_verdict(c, request_deletion(c, m));
+	m.everywhere = m.force = true;
+	return status ?: agent_verdict(c, *err = request_deletion(c, m));
+}
+
+int vnode_discard(struct bytes name, bool only_group, uint64_t group)
+{
+	return delete_by_force(
+		(struct wire_vctl_delete){
+			.name = name, .group = group, .has_group = only_group, .purge = true },
+		&(int){});
+}
+
+int vnode_set_aside(struct bytes name, uint64_t group, int *err)
+{
+	return delete_by_force(
+		(struct wire_vctl_delete){ .name = name, .group = group, .has_group = true },
+		err ?: &(int){});
 }
 
 int vnode_delete(struct bytes name, struct args *args)
@@ -155,13 +163,25 @@ int vnode_deleted_cmd(struct args *args)
 	return status;
 }
 
+int vnode_request_undeletion(struct wire_deploy_undelete m, int *err)
+{
+	struct buf b = agent_buffer();
+	struct client *c;
+	int status = vnode_open_patient(&c);
+
+	if (status != EXIT_OK)
+		return status;
+	m.seq = client_next_seq(c);
+	m.has_group = m.group;
+	*err = wire_deploy_undelete_encode(&m, &b) ?: client_call(c, buf_bytes(&b), NULL, NULL);
+	return agent_verdict(c, *err);
+}
+
 static int request_undeletion(struct bytes name, uint64_t group, bool purge)
 {
-	struct client *c;
-
-	return vnode_open_patient(&c) ?:
-		       AGENT_REQUEST(AGENT_VNODED, deploy_undelete, NULL, NULL, .name = name,
-				     .group = group, .has_group = group, .purge = purge);
+	return vnode_request_undeletion(
+		(struct wire_deploy_undelete){ .name = name, .group = group, .purge = purge },
+		&(int){});
 }
 
 /* *@out is 0 without the keyword. */
@@ -180,15 +200,13 @@ static int take_group(struct args *args, uint64_t *out)
 	return args_end(args);
 }
 
-int vnode_undelete(struct bytes name, struct args *args)
+int vnode_await_return(struct bytes name)
 {
+	const char *context = failure_options.context;
 	struct remote r = { .name = name };
 	struct vnode_info info;
-	uint64_t group;
-	int status = take_group(args, &group) ?: request_undeletion(name, group, false);
+	int status;
 
-	if (status != EXIT_OK)
-		return status;
 	failure_options.context = "it is back";
 	status = vnode_describe(name, &info);
 	print_mute(true);
@@ -196,8 +214,17 @@ int vnode_undelete(struct bytes name, struct args *args)
 		status = vnode_file_is_program(info.m.file) ? program_await(&r, 1) :
 							      vnode_await_start(name);
 	print_mute(false);
-	failure_options.context = NULL;
+	failure_options.context = context;
 	return status;
+}
+
+int vnode_undelete(struct bytes name, struct args *args)
+{
+	uint64_t group;
+
+	return take_group(args, &group)			      ?:
+		       request_undeletion(name, group, false) ?:
+								vnode_await_return(name);
 }
 
 /* The deleted groups that had @name. */

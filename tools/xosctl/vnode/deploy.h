@@ -57,6 +57,11 @@ int vnode_undelete(struct bytes name, struct args *args);
 int vnode_purge(struct bytes name, struct args *args);
 /* Erase all its replicas, also without a majority. With @only_group, refuse if its group is not @group. */
 int vnode_discard(struct bytes name, bool only_group, uint64_t group);
+/* The same for @group, but keep the replicas on their disks. *@err, unless that is NULL, gets vnoded's errno. */
+int vnode_set_aside(struct bytes name, uint64_t group, int *err);
+int vnode_request_undeletion(struct wire_deploy_undelete m, int *err);
+/* After that: wait until it has started. */
+int vnode_await_return(struct bytes name);
 
 /* Return: false if the next word is neither "replicas" nor "where". */
 bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int *status);

@@ -23,6 +23,7 @@
 #include "program/program_impl.h"
 #include "stream.h"
 #include "vnode/deploy.h"
+#include "vnode/replace.h"
 
 /*
  * Each version has only added optional parts, so an earlier file needs no conversion: the group's
@@ -399,12 +400,6 @@ int vnode_resume(struct bytes name)
 	return status;
 }
 
-/* A concurrent restore may have taken the name meanwhile. */
-int vnode_restore_delete(const struct vnode_restore *r)
-{
-	return vnode_discard(r->name, r->group || r->purpose == RESTORE_ROLLBACK, r->group);
-}
-
 static int take_placement(const struct vnode_restore *r, struct wire_deploy_place *out)
 {
 	struct args options = r->options;
@@ -453,12 +448,8 @@ static int read_prologue(FILE *f, struct vnode_info *info, bool upload)
 static int find_present(struct vnode_restore *r)
 {
 	struct vnode_info *info = scratch_alloc(sizeof(*info));
-	int status = EXIT_OK;
+	int status = r->exists ? vnode_describe(r->name, info) : EXIT_OK;
 
-	if (r->exists)
-		status = vnode_describe(r->name, info);
-	else if (r->saved && !r->definition)
-		status = vnode_restore_open_saved(r) ?: read_prologue(r->saved_file, info, false);
 	r->present = status == EXIT_OK && info->m.file.len ? info : NULL;
 	return status;
 }
@@ -500,10 +491,35 @@ static int compare_definitions(struct vnode_restore *r)
 	return r->definition ? EXIT_OK : check_keepable(&of_backup, &present);
 }
 
+/* vnoded may discard the file of a deleted service, and this machine may never have had it. */
+static int save_service_file(struct vnode_restore *r)
+{
+	struct vnode_source from = { .name = r->name };
+	int status;
+
+	if (!r->kept)
+		return EXIT_OK;
+	status = vnode_describe(r->name, &from.info) ?: vnode_prologue_read(&from, false);
+	if (status == EXIT_OK && !(r->saved_file = age_memory_file(buf_bytes(&from.prologue))))
+		status = EXIT_REFUSED;
+	free(from.prologue.data);
+	return status;
+}
+
+static int upload_service_file(FILE *saved)
+{
+	struct vnode_info info;
+	int status = EXIT_OK;
+
+	for (struct bytes record; status == EXIT_OK && (record = next(saved)).len;)
+		status = vnode_prologue_apply(record, &info);
+	return status;
+}
+
 /* A snapshot has the definition of its time, so the service starts with that and is then changed. */
 static int keep_definition(struct vnode_restore *r)
 {
-	struct vnode_info now, saved;
+	struct vnode_info now;
 	struct service_options was, is;
 	int status = vnode_describe(r->name, &now);
 
@@ -513,14 +529,9 @@ static int keep_definition(struct vnode_restore *r)
 	is = options_of(r->present, &now);
 	is.untried = true;
 	status = check_keepable(&was, &is);
-	/* vnoded may have discarded the file of the deleted service. */
-	if (status == EXIT_OK && !bytes_eq(was.about.path, is.about.path) &&
-	    file_is_hashed(is.about.path))
-		status = vnode_restore_open_saved(r) ?: read_prologue(r->saved_file, &saved, true);
-	status = status ?: service_redefine(&was, &is);
-	if (status == EXIT_REFUSED)
-		vnode_restore_delete(r);
-	return status;
+	if (status == EXIT_OK && r->saved_file && !bytes_eq(was.about.path, is.about.path))
+		status = upload_service_file(r->saved_file);
+	return status ?: service_redefine(&was, &is);
 }
 
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
@@ -532,16 +543,16 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	struct wire_deploy_place place;
 	int status = take_placement(r, &place);
 	struct bytes name = r->name;
-	bool differs = false;
+	bool differs = false, final;
 	FILE *f = r->file;
 
 	if (status != EXIT_OK)
 		return status;
-	if (step == RESTORE_DELETE)
-		return (r->purpose == RESTORE_REPLACE ? find_present(r) : EXIT_OK) ?:
-			       vnode_restore_delete(r);
+	if (step == RESTORE_PREPARE)
+		return save_service_file(r);
 	if (!whole(f, &m, its_name))
 		return not_whole(&m, r->path);
+	r->size = (uint64_t)ftello(f);
 	if (!bytes_eq(name, m.name))
 		return fail(
 			EXIT_REFUSED,
@@ -564,14 +575,18 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 				       .has_where = true);
 	if (status != EXIT_OK)
 		return status;
-	r->group = made.group;
-	status = send_chunks(f, &m, made.group) ?: vnode_await_start(name);
+	final = !m.backed.entries && !r->kept;
+	status = replace_record(r, made.group, final)	?:
+			 send_chunks(f, &m, made.group) ?:
+							  vnode_await_start(name);
 	if (status != EXIT_OK)
-		vnode_restore_delete(r);
+		vnode_discard(name, true, made.group);
 	else if (m.backed.entries)
 		status = resume(name, &differs);
 	if (status == EXIT_OK && r->present && !r->definition)
 		status = keep_definition(r);
+	if (status == EXIT_OK && !final)
+		status = replace_record(r, made.group, true);
 	if (differs)
 		lack_add(&r->lacks, "%s: " REPLAY_DIFFERS, its_name);
 	r->replicas = place.replicas;

@@ -11,6 +11,7 @@
 #include "xosctl.h"
 
 struct backup_file;
+struct replacement;
 
 /**
  * vnode_snapshot() - have the replica here make a snapshot, and print its place in the log
@@ -59,13 +60,7 @@ int vnode_restore_with_keys(const struct desired_state *saved, const char *name,
 int vnode_restore_check_early(const char *name, FILE *file, const char *path, bool definition,
 			      bool partial);
 
-enum vnode_restore_purpose {
-	RESTORE_COPY,
-	RESTORE_WITH_KEYS,
-	RESTORE_REPLACE,
-	RESTORE_ROLLBACK,
-	RESTORE_GRID
-};
+enum vnode_restore_purpose { RESTORE_COPY, RESTORE_WITH_KEYS, RESTORE_REPLACE, RESTORE_GRID };
 
 /**
  * struct vnode_restore - a restore of a service or a program
@@ -83,12 +78,12 @@ enum vnode_restore_purpose {
  * @definition: it gets the definition of the backup, although it replaces a virtual node
  * @partial: it may replace a virtual node by an incomplete backup
  * @early: it is only checked, and the secrets and vips of the backup are not restored yet
- * @saved: the file with the state that it replaces, once there is one
- * @saved_file: see vnode_restore_open_saved()
+ * @replacement: of a restore in place, in the process that carries it out
+ * @saved_file: the images or the service file of the definition that stays, if the backup may lack them
+ * @size: about how many bytes a replica takes; set by the check
  * @present: the definition that stays, in the form of the service or the program; or NULL
  * @changes: the options that the restore changes, as text; or NULL
  * @kept: the same for those that only @definition would change
- * @group: the group that it has saved or, later, created; it deletes no other. 0 if unknown
  * @replicas: of a restored service, as the grid is to place them; 0 if it does not
  * @where: their query
  * @lacks: see backup/lack.h
@@ -108,12 +103,12 @@ struct vnode_restore {
 	bool definition;
 	bool partial;
 	bool early;
-	const char *saved;
+	struct replacement *replacement;
 	FILE *saved_file;
+	uint64_t size;
 	void *present;
 	const char *changes;
 	const char *kept;
-	uint64_t group;
 	uint32_t replicas;
 	const char *where;
 	const char *lacks;
@@ -122,10 +117,10 @@ struct vnode_restore {
 /**
  * enum vnode_restore_step - what to do after the file and the options have been checked
  * @RESTORE_CHECK: nothing
- * @RESTORE_DELETE: vnode_restore_delete()
+ * @RESTORE_PREPARE: get what is needed of the virtual node that is about to be deleted
  * @RESTORE_CREATE: create the virtual node
  */
-enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
+enum vnode_restore_step { RESTORE_CHECK, RESTORE_PREPARE, RESTORE_CREATE };
 
 /*
  * Do @needed machines match the query and take replicas? A drained one counts only if it has a
@@ -138,15 +133,18 @@ int vnode_restore_check_machines(const struct vnode_restore *service, struct byt
 /* How many such machines are there for a program? Waits briefly for @wanted. Without xosd, @wanted. */
 uint32_t vnode_restore_count_machines(struct bytes where, uint32_t wanted);
 
-/* Decrypt @r->saved into @r->saved_file, or rewind that. Return: an enum xosctl_exit. */
-int vnode_restore_open_saved(struct vnode_restore *r);
+/* Has the grid given the restored service all replicas for which it has machines? */
+bool vnode_restore_has_replicas(const struct vnode_restore *r);
+/* Wait for that. Return: false if the grid has reported a problem for some time, or the time is up. */
+bool vnode_restore_await_copies(const struct vnode_restore *r);
+
+/* In the worker: check the restore in place again, and make it. Return: an enum xosctl_exit. */
+int vnode_restore_carry_out(struct vnode_restore *r);
 
 /* Set @r->changes and @r->kept from three definitions, each as encoded fields of this @kind. */
 void vnode_restore_compare(struct vnode_restore *r, const char *kind, struct bytes present,
 			   struct bytes of_backup, struct bytes result);
 
-/* Delete @r->group; by name if that is unknown outside a rollback. */
-int vnode_restore_delete(const struct vnode_restore *r);
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step);
 
 /* Does the file begin as the backup of a virtual node? */

@@ -3,14 +3,14 @@
 #include "vnode_backup.h"
 
 #include <fcntl.h>
-#include <glob.h>
-#include <libgen.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include <common/base/minmax.h>
+#include <common/env/level.h>
 #include <common/wire/generated/program.h>
 #include <common/wire/generated/vctl.h>
 #include <grid/desired/machines.h>
@@ -31,9 +31,11 @@
 #include "desired.h"
 #include "failure.h"
 #include "gridfile/change.h"
+#include "gridfile/inputs.h"
 #include "machine_names.h"
 #include "program/program_impl.h"
-#include "saved_placement.h"
+#include "replace.h"
+#include "restore_request.h"
 #include "stream.h"
 #include "usage.h"
 
@@ -41,8 +43,6 @@
 #define APPEAR_S    5
 #define COPY_WAIT_S 30
 #define POLL_MS	    200
-/* Beside a saved state, which is encrypted: the name of its virtual node. */
-#define NAME_SUFFIX ".name"
 
 static int run(struct vnode_restore *r, enum vnode_restore_step step)
 {
@@ -72,88 +72,6 @@ static bool responds(struct bytes name, struct vnode_info *info)
 
 	return !agent_open(AGENT_VNODED, &c) &&
 	       !vnode_describe_call(c, name, vnode_info_item, info);
-}
-
-/* Return: 0 if the virtual node does not respond. */
-static uint64_t group_of(struct bytes name)
-{
-	uint64_t group = 0;
-
-	vnode_query_group(name, &group);
-	return group;
-}
-
-static int delete_and_restore(struct vnode_restore *r)
-{
-	return run(r, RESTORE_DELETE) ?: run(r, RESTORE_CREATE);
-}
-
-static int roll_back(const struct vnode_restore *failed, const char *path)
-{
-	struct vnode_restore r = *failed;
-	int status = age_open_input(path, NULL, &r.file);
-	struct vnode_info info;
-
-	r.path = path;
-	r.purpose = RESTORE_ROLLBACK;
-	r.options.argc = 0;
-	r.definition = true;
-	r.present = NULL;
-	r.lacks = NULL;
-	backup_notice("returning to the previous state");
-	if (failed->kept)
-		backup_notice("if the data needs the definition of the backup, add 'definition'");
-	if (status == EXIT_OK)
-		status = responds(r.name, &info) ? delete_and_restore(&r) : run(&r, RESTORE_CREATE);
-	if (status == EXIT_OK)
-		lack_report("the previous state is back", r.lacks, true);
-	stream_close(&r.file);
-	return status;
-}
-
-/* Return: the name of the virtual node whose state is saved as @path; NULL if that cannot be read. */
-static const char *name_in(const char *path)
-{
-	char reason[SECURE_REASON_MAX], *text = scratch_alloc(KEY_TEXT_MAX);
-	struct secure_blob name;
-
-	if (secure_file_read(scratch_printf("%s" NAME_SUFFIX, path), true, &name, reason) ||
-	    name.len > WIRE_VN_NAME_MAX)
-		return NULL;
-	return key_text(bytes_of(scratch_adopt(name.data), name.len), text);
-}
-
-/* They are not deleted, because one may be the only copy of a state. */
-static void name_leftovers(void)
-{
-	glob_t found;
-
-	if (glob(scratch_printf("%s/xosctl.*/" SAVED_STATE "{,.part}", stream_temp_dir()),
-		 GLOB_BRACE, NULL, &found))
-		return;
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		const char *path = found.gl_pathv[i], *name;
-		struct stat st;
-
-		/* Other users choose the names of their directories. */
-		if (lstat(dirname(scratch_printf("%s", path)), &st) || !S_ISDIR(st.st_mode) ||
-		    st.st_uid != geteuid())
-			continue;
-		name = name_in(path);
-		if (strcmp(strrchr(path, '/'), "/" SAVED_STATE) != 0)
-			backup_notice(
-				"%s is incomplete; if no restore is running, delete its directory",
-				path);
-		else if (name)
-			backup_notice(
-				"a running or interrupted restore has saved virtual node %s in %s; once %s is restored, you can delete that directory",
-				name, path, name);
-		else
-			backup_notice(
-				"a running or interrupted restore has saved a virtual node in %s",
-				path);
-	}
-	globfree(&found);
 }
 
 static uint32_t count_machines(const struct vnode_restore *service,
@@ -204,18 +122,6 @@ int vnode_restore_check_machines(const struct vnode_restore *service, struct byt
 		n, needed, where.len ? scratch_text(where) : "true");
 }
 
-int vnode_restore_open_saved(struct vnode_restore *r)
-{
-	if (r->saved_file)
-		rewind(r->saved_file);
-	else if (age_open_input(r->saved, NULL, &r->saved_file))
-		return fail(
-			EXIT_REFUSED,
-			"cannot read the definition of %s from its saved state; add 'definition' to use that of the backup",
-			scratch_text(r->name));
-	return EXIT_OK;
-}
-
 static const char *differences(const char *kind, struct bytes before, struct bytes after)
 {
 	const char *text = change_text(kind, "", &before, after);
@@ -234,103 +140,6 @@ void vnode_restore_compare(struct vnode_restore *r, const char *kind, struct byt
 static int check_connected(const struct vnode_restore *r)
 {
 	return r->origin ? desired_check_store() : EXIT_OK;
-}
-
-/* @saved is the file with the present state. Return: whether that file is still needed. */
-static bool exchange(struct vnode_restore *r, const char *saved, int *status)
-{
-	const char *name = scratch_text(r->name);
-	struct vnode_info info;
-
-	*status = run(r, RESTORE_DELETE);
-	if (*status != EXIT_OK) {
-		uint64_t group = *status == EXIT_REFUSED && r->group ? group_of(r->name) : 0;
-
-		if (group && group != r->group) {
-			backup_notice(
-				"another command has replaced %s meanwhile, so the backup was not loaded; the state before that is in %s",
-				name, saved);
-			return true;
-		}
-		backup_notice(
-			"the backup was not loaded, because the deletion of %s is not confirmed; replicas that did not respond may still serve, or delete it later",
-			name);
-	} else {
-		*status = run(r, RESTORE_CREATE);
-		if (*status == EXIT_OK ||
-		    (*status == EXIT_REFUSED && roll_back(r, saved) == EXIT_OK))
-			return false;
-		if (responds(r->name, &info))
-			backup_notice(
-				"%s exists again. If another command has created it, it may have newer data, and you should leave it as it is",
-				name);
-		else
-			backup_notice("%s was deleted, and its replacement is not known to run",
-				      name);
-	}
-	backup_notice(
-		"when \"xosctl status\" shows that the grid serves, repeat the command to finish the restore, or return to the previous state with \"xosctl vnode restore %s %s replace definition\"",
-		name, saved);
-	return true;
-}
-
-/* The file outlasts an interruption, so it is encrypted to a key that does too. */
-static int save_present(const struct vnode_restore *r, const char *path, const char *recipient)
-{
-	char reason[SECURE_REASON_MAX];
-	const char *lacks = NULL;
-	struct backup_file f;
-
-	if (secure_file_write(scratch_printf("%s" NAME_SUFFIX, path), 0600, r->name.data,
-			      r->name.len, reason))
-		return fail(EXIT_REFUSED, "%s", reason);
-	return backup_create_for(&f, path, recipient) ?:
-		       backup_close(&f, path, vnode_backup_write(r->name, &f, path, &lacks));
-}
-
-/* The present state is saved first, because the backup may turn out not to start. */
-static int replace(struct vnode_restore *r)
-{
-	char dir[PATH_MAX / 2], path[PATH_MAX], recipient[AGE_RECIPIENT_SIZE];
-	struct remote present = { .name = r->name };
-	int status;
-
-	r->purpose = RESTORE_REPLACE;
-	if (program_is_unfinished(&present))
-		return program_discard_unfinished(&present) ?: run(r, RESTORE_CREATE);
-	if (account_key_recipient(recipient))
-		return EXIT_REFUSED;
-	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());
-	if (!mkdtemp(dir))
-		return stream_temp_failed(errno);
-	snprintf(path, sizeof(path), "%s/" SAVED_STATE, dir);
-	r->group = group_of(r->name);
-	status = save_present(r, path, recipient) ?: saved_placement_write(r, dir);
-	if (status != EXIT_OK) {
-		stream_remove_tree(dir);
-		if (status != EXIT_REFUSED)
-			return fail(
-				status,
-				"cannot save the present state, so nothing was changed; repeat the command, if necessary on another machine");
-		return fail(
-			status,
-			"cannot save the present state, so nothing was changed. If another command "
-			"is restoring it, wait for that; otherwise, to discard it, run \"xosctl vnode delete %.*s force\" first",
-			(int)r->name.len, r->name.data);
-	}
-	/* Again, because the confirmation and the backup take time. */
-	status = check_connected(r);
-	r->group = r->group ?: group_of(r->name);
-	if (status != EXIT_OK) {
-		stream_remove_tree(dir);
-		return status;
-	}
-	backup_notice("the present state is in %s until the restore has succeeded", path);
-	stream_close(&r->saved_file);
-	r->saved = scratch_printf("%s", path);
-	if (!exchange(r, path, &status))
-		stream_remove_tree(dir);
-	return status;
 }
 
 static void find_hosts(struct vnode_restore *r, const struct desired_state *state, const char *name)
@@ -361,10 +170,10 @@ static void name_hosts(const char *name)
 		backup_notice("%s is now on%s", name, list);
 }
 
-/* The hosts alone do not suffice: an interrupted restore may have left only one. */
-static bool has_replicas(const struct vnode_restore *r, const char *name)
+bool vnode_restore_has_replicas(const struct vnode_restore *r)
 {
 	const struct desired_state *state = desired_peek(true);
+	const char *name = scratch_text(r->name);
 	struct wire_deploy_member m;
 	struct vnode_spec spec;
 	uint32_t n = 0;
@@ -377,14 +186,13 @@ static bool has_replicas(const struct vnode_restore *r, const char *name)
 	       (n >= r->hosts_n && n >= count_machines(r, state, bytes_str(spec.where)));
 }
 
-/* Return: false if the grid has reported a problem for COPY_WAIT_S, or the time is up. */
-static bool await_copies(const struct vnode_restore *r, const char *name)
+bool vnode_restore_await_copies(const struct vnode_restore *r)
 {
 	uint32_t limit_ms = xosctl.timeout_ms == XOSCTL_TIMEOUT_MS ? PATIENT_MS : xosctl.timeout_ms;
 	time_t until = time(NULL) + limit_ms / 1000, untroubled = time(NULL);
 	struct vnode_info info;
 
-	while (!has_replicas(r, name)) {
+	while (!vnode_restore_has_replicas(r)) {
 		if (responds(r->name, &info) && !info.m.problem.len)
 			untroubled = time(NULL);
 		if (time(NULL) >= until || time(NULL) >= untroubled + COPY_WAIT_S)
@@ -409,7 +217,7 @@ static void await_replicas(struct vnode_restore *r, const char *name)
 			name);
 		return;
 	}
-	if (!await_copies(r, name))
+	if (!vnode_restore_await_copies(r))
 		lack_add(&r->lacks, "%s still lacks replicas; see \"xosctl vnode show %s\"", name,
 			 name);
 	state = *r->where ? desired_peek(false) : NULL;
@@ -502,7 +310,6 @@ static int find_existing(struct vnode_restore *r, const char *name)
 static int create(struct vnode_restore *r)
 {
 	bool quiet = failure_options.quiet, existed;
-	const struct desired_state *state;
 	struct vnode_info info;
 	int status;
 
@@ -510,11 +317,6 @@ static int create(struct vnode_restore *r)
 	existed = responds(r->name, &info);
 	failure_options.quiet = quiet;
 	status = run(r, RESTORE_CREATE);
-	state = status == EXIT_OK ? desired_peek(false) : NULL;
-	if (state) {
-		r->origin = state->origin;
-		saved_placement_remove(r);
-	}
 	if (status == EXIT_OK)
 		await_replicas(r, scratch_text(r->name));
 	if (status == EXIT_REFUSED && existed && !print_options.json)
@@ -522,8 +324,10 @@ static int create(struct vnode_restore *r)
 	return status;
 }
 
-static void finish(struct vnode_restore *r, const char *name)
+static void finish(struct vnode_restore *r)
 {
+	const char *name = scratch_text(r->name);
+
 	rewind(r->file);
 	if (program_backup_is(r->file)) {
 		name_hosts(name);
@@ -535,6 +339,110 @@ static void finish(struct vnode_restore *r, const char *name)
 			"without xosd, %s has one replica; add the others with \"xosctl vnode replica add\"",
 			name);
 	await_replicas(r, name);
+}
+
+/* Both states are on the disks for a while. A small one needs only a small margin for the store. */
+static int check_space(const struct vnode_restore *r)
+{
+	const uint64_t needed = r->size + min_u64(r->size, BACKUP_RESERVE_MIN);
+	const char *query = scratch_printf("disk-free < %" PRIu64, needed);
+	const struct machine_match *full;
+
+	for (uint32_t i = r->hosts_n ? machines_select("vnoded", bytes_str(query), &full) : 0;
+	     i--;) {
+		for (uint32_t j = 0; j < r->hosts_n; j++) {
+			if (xos_addr_eq(&r->hosts[j], &full[i].agent))
+				return fail(
+					EXIT_REFUSED,
+					"%s needs %" PRIu64
+					" MiB free to hold both states; nothing was changed. Free space, or first run \"xosctl vnode delete %s purge\"",
+					full[i].machine, (needed >> 20) + 1, scratch_text(r->name));
+		}
+	}
+	return EXIT_OK;
+}
+
+static int check(struct vnode_restore *r, bool in_place)
+{
+	const char *name = scratch_text(r->name);
+	int status = find_existing(r, name);
+
+	if (status == EXIT_OK && in_place && r->exists)
+		status = check_connected(r);
+	status = status ?: run(r, RESTORE_CHECK);
+	if (status == EXIT_OK && r->exists && !in_place)
+		return fail(EXIT_REFUSED, "%s exists already; add 'replace' to restore it in place",
+			    name);
+	return status ?: check_space(r);
+}
+
+static int create_again(struct vnode_restore *r)
+{
+	int status = run(r, RESTORE_CREATE);
+
+	if (status == EXIT_OK)
+		finish(r);
+	return status;
+}
+
+static int replace(struct vnode_restore *r)
+{
+	struct remote present = { .name = r->name };
+	uint64_t previous = 0;
+	int status;
+
+	if (!r->exists)
+		return create_again(r);
+	r->purpose = RESTORE_REPLACE;
+	if (program_is_unfinished(&present))
+		return program_discard_unfinished(&present) ?: create_again(r);
+	if (vnode_query_group(r->name, &previous) || !previous)
+		return fail(EXIT_REFUSED, "%s no longer responds, so nothing was changed",
+			    scratch_text(r->name));
+	status = run(r, RESTORE_PREPARE) ?: replace_begin(r, previous) ?: create_again(r);
+	if (!r->replacement->m.previous)
+		return status;
+	status = replace_settle(r, status);
+	if (status == EXIT_REFUSED && r->kept && !r->replacement->cancelling)
+		backup_notice("if the data needs the definition of the backup, add 'definition'");
+	return status;
+}
+
+int vnode_restore_carry_out(struct vnode_restore *r)
+{
+	struct client *vnoded;
+
+	return vnode_open_patient(&vnoded) ?: check(r, true) ?: replace(r);
+}
+
+/* The worker would act with more permissions than an operator has, and it does not run without xosd. */
+static bool may_submit(const struct vnode_restore *r)
+{
+	const struct agent_probe before = agent_probe_begin(xosctl.timeout_ms);
+	const bool may = r->origin && !agent_need_admin();
+
+	agent_probe_end(before);
+	return may;
+}
+
+static int replace_here(struct vnode_restore *r)
+{
+	inputs_reset(INPUTS_LOCAL);
+	if (r->exists &&
+	    (r->origin ? !grid_is_upgraded() : agent_level(AGENT_VNODED) < FEATURE_LEVEL_0_5))
+		return fail(
+			EXIT_REFUSED,
+			"release 0.4.0 could not undo a restore in place; upgrade all machines first");
+	r->replacement = scratch_alloc(sizeof(*r->replacement));
+	return replace(r);
+}
+
+/* Between the steps of an earlier restore, the name is free. */
+static bool is_taken(const struct vnode_restore *r)
+{
+	const struct desired_state *s = r->exists || !r->origin ? NULL : desired_peek(true);
+
+	return r->exists || (s && replacement_is_running(s, r->name));
 }
 
 static void announce(const struct vnode_restore *r, const char *name)
@@ -561,40 +469,31 @@ static void print_definition(const struct vnode_restore *r)
 	}
 }
 
+static int restore_in_place(struct vnode_restore *r, const char *name)
+{
+	int status = EXIT_OK;
+
+	announce(r, name);
+	/* Its placement can change while the question is open. */
+	if (is_taken(r) && r->purpose != RESTORE_WITH_KEYS && confirm_asks()) {
+		inputs_reset(INPUTS_RECORDED);
+		status = confirm("%s loses all changes since the backup.", name) ?: check(r, true);
+	}
+	return status ?: is_taken(r) && may_submit(r) ? restore_request_submit(r) : replace_here(r);
+}
+
 static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 {
-	bool confirmed = r->purpose == RESTORE_WITH_KEYS;
-	char name[WIRE_VN_NAME_MAX + 1];
+	const char *name = scratch_text(r->name);
 	int status;
 
 	if (!in_place && !dry_run)
 		return create(r);
-	name_leftovers();
-	status = find_existing(r, text_of(r->name, name, sizeof(name)));
-	/* After an incomplete deletion, a majority may still serve beyond a partition. */
-	if (status == EXIT_OK && in_place && (r->exists || saved_placement_read(r)))
-		status = check_connected(r);
-	if (status == EXIT_OK && in_place)
-		r->saved = saved_state_find(r);
-	status = status ?: run(r, RESTORE_CHECK);
-	if (status != EXIT_OK)
-		return status;
-	if (r->exists && !in_place)
-		return fail(EXIT_REFUSED, "%s exists already; add 'replace' to restore it in place",
-			    name);
-	if (!dry_run)
-		announce(r, name);
-	/* Its placement can change while the question is open. */
-	if (!dry_run && r->exists && !confirmed && confirm_asks())
-		status = confirm("%s loses all changes since the backup.", name) ?:
-				 find_existing(r, name)				 ?:
-				 run(r, RESTORE_CHECK);
+	inputs_reset(INPUTS_RECORDED);
+	status = check(r, in_place);
 	if (status == EXIT_OK && !dry_run)
-		status = r->exists ? replace(r) : run(r, RESTORE_CREATE);
-	if (status == EXIT_OK && !dry_run)
-		saved_placement_remove(r);
-	if (status == EXIT_OK && !dry_run)
-		finish(r, name);
+		status = restore_in_place(r, name);
+	inputs_reset(INPUTS_LOCAL);
 	/* A program has printed where it runs. */
 	if (status != EXIT_OK || (!dry_run && print_options.json))
 		return status;
@@ -686,12 +585,7 @@ int vnode_restore_check_early(const char *name, FILE *file, const char *path, bo
 				   .early = true };
 	int status = find_existing(&r, name);
 
-	if (status == EXIT_OK)
-		r.saved = saved_state_find(&r);
-	if (status == EXIT_OK && (r.exists || (r.saved && !definition)))
-		status = run(&r, RESTORE_CHECK);
-	stream_close(&r.saved_file);
-	return status;
+	return status || !r.exists ? status : run(&r, RESTORE_CHECK) ?: check_space(&r);
 }
 
 /* The file @mark exists while the virtual node may be the work of this restore. */
@@ -738,7 +632,9 @@ int vnode_rebuild(const struct desired_state *saved, const char *name, const cha
 		status = fail(EXIT_REFUSED,
 			      "its service has not started; see \"xosctl vnode show %s\"", name);
 	if (status == EXIT_OK && !complete)
-		status = delete_and_restore(&r);
+		status = run(&r, RESTORE_PREPARE)		 ?:
+				 vnode_discard(r.name, false, 0) ?:
+								   run(&r, RESTORE_CREATE);
 	fclose(r.file);
 	*lacks = r.lacks;
 	return status;

@@ -137,6 +137,8 @@ static int dispatch(const struct job *job, struct wire_operation_result *result)
 	switch (job->m.kind) {
 	case WIRE_OPERATION_JOB_KIND_APPLY:
 		return job_apply(job, result);
+	case WIRE_OPERATION_JOB_KIND_RESTORE:
+		return job_restore(job, result);
 	case WIRE_OPERATION_JOB_KIND_QUERY:
 		return job_query(job);
 	case WIRE_OPERATION_JOB_KIND_BACKUP:

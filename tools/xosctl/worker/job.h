@@ -37,7 +37,8 @@ int capture_begin(struct capture *c, FILE *stream);
 struct bytes capture_end(struct capture *c);
 
 int job_query(const struct job *job);
-/* It may set the version of @result, and a state other than done or failed. */
+/* These may set the version of @result, its flag, and a state other than done or failed. */
 int job_apply(const struct job *job, struct wire_operation_result *result);
+int job_restore(const struct job *job, struct wire_operation_result *result);
 
 #endif

@@ -8,8 +8,7 @@
 
 #include <common/env/file_work.h>
 
-#define TICK_NS		ENV_SEC
-#define EXPIRY_DELAY_NS (10 * ENV_SEC)
+#define TICK_NS ENV_SEC
 
 /* The descriptors from one connection. */
 struct uploads {
@@ -143,7 +142,8 @@ void operations_submit(struct operations *o, struct control_client *client, uint
 	struct uploads *u = uploads_detach(uploads_find(o, client));
 	const bool complete = uploads == (u ? u->n : 0);
 	void *request = complete ? malloc(job.request.len) : nullptr;
-	int task = request ? scheduler_add(&o->scheduler, env_random(o->env) | 1, job.person) :
+	int task = request ? scheduler_add(&o->scheduler, env_random(o->env) | 1,
+					   wire_operation_job_kind_name(job.kind), job.person) :
 			     -ENOMEM;
 
 	if (task < 0) {
@@ -219,6 +219,7 @@ static void written(void *ctx, int err)
 
 	o->writing.action = SCHEDULER_WAIT;
 	o->count.expired += !err && d.action == SCHEDULER_EXPIRE;
+	o->count.adopted += !err && d.action == SCHEDULER_ADOPT;
 	if (err && !conflict && d.action == SCHEDULER_SUBMIT)
 		withdraw(
 			o, d.task, err == -E2BIG ? err : -EAGAIN,
@@ -231,6 +232,13 @@ static void written(void *ctx, int err)
 static void act(struct operations *o, struct scheduler_decision d)
 {
 	switch (d.action) {
+	case SCHEDULER_ADOPT:
+		o->inputs[d.task] = (struct operation_input){
+			.all = o,
+			.message = { .kind = WIRE_OPERATION_JOB_KIND_RESTORE,
+				     .person = bytes_str(o->scheduler.tasks[d.task].person) }
+		};
+		[[fallthrough]];
 	case SCHEDULER_SUBMIT:
 	case SCHEDULER_WRITE:
 	case SCHEDULER_EXPIRE:
@@ -275,6 +283,7 @@ static void decide(void *ctx)
 		if (o->inputs[i].client && !control_client_open(o->inputs[i].client))
 			withdraw(o, i, -ECONNRESET, "");
 	}
+	o->scheduler.has_vnoded = o->worker->spawned && hub_follower_level(o->hub, "vnoded");
 	do {
 		d = scheduler_next(&o->scheduler, desired_current(o->hub->desired), env_now(o->env),
 				   env_wall(o->env) / ENV_SEC);
@@ -294,7 +303,8 @@ void operations_start(struct operations *o, struct env *env, struct desired_hub 
 	o->worker = worker;
 	o->scheduler.node = *node;
 	o->scheduler.machine = desired_machine(hub->desired);
-	o->scheduler.delay_ns = env_random(env) % EXPIRY_DELAY_NS;
+	o->scheduler.delay_ns = env_random(env) % OPERATION_DELAY_NS;
+	o->scheduler.nonce = env_random(env);
 	CDS_INIT_LIST_HEAD(&o->uploads);
 	o->timer = (struct env_timer){ .fire = decide, .ctx = o };
 	o->watch = (struct desired_watch){ .changed = schedule, .ctx = o };

@@ -12,15 +12,17 @@
 /* Exports, comparisons and reads of the history at once. Each has a process. */
 #define GRID_QUERIES_MAX 4
 
-#define OPERATIONS_COUNTERS(X)                                                                     \
-	X(submitted, "operations_submitted", "Operations that this node has accepted.");           \
-	X(refused, "operations_refused",                                                           \
-	  "Operations refused because too many had not ended, or they had too many uploads.");     \
-	X(interrupted, "operations_interrupted",                                                   \
-	  "Jobs of operations that ended without a result.");                                      \
-	X(queries_refused, "grid_queries_refused",                                                 \
-	  "Exports, comparisons and reads of the history refused because too many were running."); \
-	X(expired, "operations_expired",                                                           \
+#define OPERATIONS_COUNTERS(X)                                                                            \
+	X(submitted, "operations_submitted", "Operations that this node has accepted.");                  \
+	X(refused, "operations_refused",                                                                  \
+	  "Operations refused because too many had not ended, or they had too many uploads.");            \
+	X(interrupted, "operations_interrupted",                                                          \
+	  "Jobs of operations that ended without a result.");                                             \
+	X(queries_refused, "grid_queries_refused",                                                        \
+	  "Exports, comparisons and reads of the history refused because too many were running.");        \
+	X(adopted, "operations_adopted",                                                                  \
+	  "Restores in place that this node has taken over from an owner that had failed or restarted."); \
+	X(expired, "operations_expired",                                                                  \
 	  "Operations that this node has ended because their owner had failed or restarted.")
 
 struct operations_counters {

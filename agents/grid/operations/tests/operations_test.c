@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Nodes with old copies of the state run operations, while commands, jobs and nodes are killed.
+ * Nodes with old copies of the state apply files and restore a virtual node, while commands, jobs and nodes are
+ * killed, nodes are cut off, clocks step and disks are full.
  * XOS_SEED is the first seed, and XOS_SEEDS the number of random runs.
  */
 #include <setjmp.h>
@@ -14,6 +15,8 @@
 
 #include <grid/operations/scheduler.h>
 
+#include "restore_rig.h"
+
 constexpr uint32_t NODES = 3;
 /* Of each operation: its update, and then two virtual nodes. */
 constexpr uint32_t STEPS = 3;
@@ -22,21 +25,23 @@ constexpr uint32_t JOBS_MAX = 3 * COMMANDS_MAX;
 constexpr uint64_t TICK_NS = ENV_SEC / 4;
 constexpr uint32_t SEEDS = 40;
 
-/* @made counts how often each step has taken effect. */
+/* @made counts how often each step has taken effect. @backup is that of a restore. */
 struct command {
 	uint64_t id;
-	bool killed, refused;
+	bool killed, refused, restores;
+	struct restore backup;
 	uint32_t made[STEPS];
 };
 
 /* A job reads the entry, commits it with the beginning of a step, and then makes the step. */
 struct job {
-	enum { JOB_GONE, JOB_READS, JOB_COMMITS, JOB_WORKS } next;
+	enum { JOB_GONE, JOB_READS, JOB_COMMITS, JOB_WORKS, JOB_RESTORES } next;
 	/* NULL if its xosd has restarted, and it has not noticed yet. */
 	struct node *node;
 	uint32_t task, attempt, step;
 	struct command *command;
 	struct operation_update update;
+	struct restore restore;
 };
 
 struct node {
@@ -44,10 +49,11 @@ struct node {
 	struct desired_state *copy;
 	struct scheduler_decision writing;
 	struct job *jobs[OPERATIONS_ACTIVE_MAX];
-	bool isolated;
+	bool isolated, full, without_vnoded;
+	/* Added to its clocks. */
+	uint64_t ahead_ns, ahead_s;
 };
 
-static struct desired_state *store;
 static struct node nodes[NODES];
 static struct command commands[COMMANDS_MAX];
 static struct job jobs[JOBS_MAX];
@@ -55,6 +61,8 @@ static uint32_t commands_n, jobs_n;
 static uint64_t now_ns, seed, last_stepped;
 /* Updates time out, and copies lag. */
 static bool faulty;
+/* The store refuses all updates. */
+static bool store_full;
 
 static uint32_t below(uint32_t n)
 {
@@ -70,13 +78,30 @@ static void refresh(struct node *n)
 	assert_false(desired_state_decode(store->encoded, &n->copy));
 }
 
+static void check_change(const struct wire_operation_record *was,
+			 const struct wire_operation_record *now)
+{
+	assert_true(now->state >= was->state && now->attempts >= was->attempts &&
+		    now->stored >= was->stored);
+	if (!was->has_replacement) {
+		assert_int_equal(now->nonce, was->nonce);
+		return;
+	}
+	assert_true(now->has_replacement && now->replacement.previous == was->replacement.previous);
+	assert_true(replacement_may_enter(was->replacement.step, now->replacement.step));
+	if (now->ended && now->attempts < OPERATION_SETTLINGS_MAX)
+		assert_int_equal(now->replacement.step, now->state == WIRE_OPERATION_STATE_DONE ?
+								WIRE_OPERATION_STEP_KEEPING :
+								WIRE_OPERATION_STEP_UNDOING);
+}
+
 static int commit(const struct operation_update *u)
 {
 	struct desired_state *next;
 	struct operation now;
-	int err = desired_state_apply(store, u->v, u->n, 1, &next);
+	int err = store_full ? -ENOSPC : desired_state_apply(store, u->v, u->n, 1, &next);
 
-	assert_true(!err || err == -EEXIST);
+	assert_true(!err || err == -EEXIST || store_full);
 	if (err)
 		return err;
 	operations_check(next);
@@ -86,13 +111,18 @@ static int commit(const struct operation_update *u)
 		else if (was.r.ended)
 			assert_int_equal(now.version, was.version);
 		else
-			assert_true(now.r.state >= was.r.state && now.r.nonce == was.r.nonce &&
-				    now.r.attempts >= was.r.attempts &&
-				    now.r.stored >= was.r.stored);
+			check_change(&was.r, &now.r);
 	}
 	free(store);
 	store = next;
 	return 0;
+}
+
+static bool try_commit(const struct operation_update *u)
+{
+	const bool timeout = faulty && !below(8);
+
+	return (!timeout || below(2)) && !commit(u) && !timeout;
 }
 
 /* --- the worker -------------------------------------------------------------------------- */
@@ -100,8 +130,10 @@ static int commit(const struct operation_update *u)
 /* A @state of 0 stands for a job that is killed. */
 static void job_end(struct job *j, uint32_t state)
 {
-	const struct wire_operation_result result = { .state = state };
+	const struct wire_operation_result result = { .state = state,
+						      .settled = j->restore.settled };
 
+	restore_stop_loading(&j->restore);
 	j->next = JOB_GONE;
 	if (!j->node)
 		return;
@@ -114,7 +146,7 @@ static void job_read(struct job *j)
 	struct operation op;
 	enum operation_permit permit = operation_permit(store, j->command->id, j->attempt, &op);
 
-	if (permit != OPERATION_PROCEED || (j->node && j->node->isolated)) {
+	if (permit != OPERATION_PROCEED || store_full || (j->node && j->node->isolated)) {
 		job_end(j, permit == OPERATION_CANCELLED ? WIRE_OPERATION_STATE_CANCELLED :
 							   WIRE_OPERATION_STATE_FAILED);
 		return;
@@ -131,7 +163,15 @@ static void job_read(struct job *j)
 
 static void job_step(struct job *j)
 {
-	if (j->next == JOB_READS) {
+	if (j->next == JOB_RESTORES) {
+		const struct node *n = j->node;
+
+		if (!restore_step(&j->restore, (struct machine){ .store = !n->isolated,
+								 .vnoded = !n->without_vnoded,
+								 .space = !n->full,
+								 .commit = try_commit }))
+			job_end(j, restore_state(&j->restore));
+	} else if (j->next == JOB_READS) {
 		job_read(j);
 	} else if (j->next == JOB_COMMITS && commit(&j->update)) {
 		j->next = JOB_READS;
@@ -166,7 +206,7 @@ static void withdraw(struct node *n, uint32_t task)
 
 static void finish_write(struct node *n)
 {
-	const bool timeout = n->isolated || (faulty && !below(8));
+	const bool timeout = n->isolated || store_full || (faulty && !below(8));
 
 	if (!n->isolated && (!timeout || below(2)))
 		commit(&n->scheduler.update);
@@ -175,6 +215,22 @@ static void finish_write(struct node *n)
 	else if (n->writing.action == SCHEDULER_SUBMIT)
 		withdraw(n, n->writing.task);
 	n->writing.action = SCHEDULER_WAIT;
+}
+
+static void start_job(struct node *n, uint32_t task)
+{
+	const struct operation_task *t = &n->scheduler.tasks[task];
+	struct command *c = t->nonce > COMMANDS_MAX ? nullptr : command_of(n, task);
+	struct job *j = &jobs[jobs_n++];
+
+	assert_true(!n->jobs[task] && jobs_n <= JOBS_MAX);
+	*j = (struct job){ c && !c->restores ? JOB_READS : JOB_RESTORES, n, task, t->attempt,
+			   .command = c };
+	if (c)
+		j->restore = c->backup;
+	j->restore.id = t->id;
+	j->restore.attempt = t->attempt;
+	n->jobs[task] = j;
 }
 
 static void node_step(struct node *n)
@@ -193,22 +249,22 @@ static void node_step(struct node *n)
 		if (t->nonce && !t->id && command_of(n, i)->killed)
 			withdraw(n, i);
 	}
-	d = scheduler_next(&n->scheduler, n->copy, now_ns, now_ns / ENV_SEC);
+	n->scheduler.has_vnoded = !n->without_vnoded;
+	d = scheduler_next(&n->scheduler, n->copy, now_ns + n->ahead_ns,
+			   now_ns / ENV_SEC + n->ahead_s);
 	t = &n->scheduler.tasks[d.task];
 	switch (d.action) {
 	case SCHEDULER_SUBMIT:
 	case SCHEDULER_WRITE:
 	case SCHEDULER_EXPIRE:
+	case SCHEDULER_ADOPT:
 		n->writing = d;
 		break;
 	case SCHEDULER_ACCEPT:
 		command_of(n, d.task)->id = t->id;
 		break;
 	case SCHEDULER_START:
-		assert_true(!n->jobs[d.task] && jobs_n < JOBS_MAX);
-		n->jobs[d.task] = &jobs[jobs_n++];
-		*n->jobs[d.task] = (struct job){ JOB_READS, n, d.task, t->attempt,
-						 .command = command_of(n, d.task) };
+		start_job(n, d.task);
 		break;
 	case SCHEDULER_STOP:
 		job_end(n->jobs[d.task], 0);
@@ -222,18 +278,21 @@ static void node_step(struct node *n)
 	}
 }
 
-/* The new xosd has the old copy and no inputs. The jobs of the old one may go on for a while. */
+/* The new xosd has the old copy and no inputs. The jobs of the old one may go on until their next request to it. */
 static void restart(struct node *n)
 {
 	if (n->writing.action && !n->isolated && below(2))
 		commit(&n->scheduler.update);
 	for (uint32_t i = 0; i < OPERATIONS_ACTIVE_MAX; i++) {
-		if (n->jobs[i])
+		if (n->jobs[i] && n->jobs[i]->next == JOB_RESTORES)
+			job_end(n->jobs[i], 0);
+		else if (n->jobs[i])
 			n->jobs[i]->node = nullptr;
 	}
 	*n = (struct node){ .scheduler = { .node.b = { (uint8_t)(n - nodes + 1) },
 					   .machine = "m",
-					   .delay_ns = below(10) * ENV_SEC },
+					   .delay_ns = below(10) * ENV_SEC,
+					   .nonce = (below(UINT32_MAX) + 1ULL) << 16 },
 			    .copy = n->copy,
 			    .isolated = n->isolated };
 }
@@ -257,7 +316,8 @@ static void begin(uint64_t first)
 	seed = first;
 	now_ns = ENV_SEC;
 	commands_n = jobs_n = last_stepped = 0;
-	faulty = false;
+	faulty = store_full = false;
+	groups_begin();
 	for (struct node *n = nodes; n < nodes + NODES; n++) {
 		restart(n);
 		refresh(n);
@@ -270,7 +330,17 @@ static struct command *apply(uint32_t node)
 
 	assert_true(commands_n <= COMMANDS_MAX);
 	*c = (struct command){};
-	c->refused = scheduler_add(&nodes[node].scheduler, commands_n, bytes_str("root")) < 0;
+	c->refused = scheduler_add(&nodes[node].scheduler, commands_n, "apply", bytes_str("root")) <
+		     0;
+	return c;
+}
+
+static struct command *restore(uint32_t node, bool starts, bool provisional)
+{
+	struct command *c = apply(node);
+
+	c->restores = true;
+	c->backup = (struct restore){ .starts = starts, .provisional = provisional };
 	return c;
 }
 
@@ -282,7 +352,7 @@ static void cancel(uint64_t id)
 	if (!operation_find(store, id, &op) || op.r.ended)
 		return;
 	operation_cancel(&u, op, 1);
-	assert_false(commit(&u));
+	assert_true(!commit(&u) || store_full);
 }
 
 static void run_nodes(uint32_t ticks)
@@ -290,6 +360,7 @@ static void run_nodes(uint32_t ticks)
 	for (; ticks--; now_ns += TICK_NS) {
 		for (struct node *n = nodes; n < nodes + NODES; n++)
 			node_step(n);
+		groups_tick();
 	}
 }
 
@@ -312,7 +383,7 @@ static bool is_idle(void)
 				return false;
 		}
 	}
-	return !desired_next(store, OPERATION_LEASE_KIND, nullptr);
+	return !deleting && !desired_next(store, OPERATION_LEASE_KIND, nullptr);
 }
 
 static struct operation entry_of(const struct command *c)
@@ -327,12 +398,13 @@ static struct operation entry_of(const struct command *c)
 static void settle(void)
 {
 	for (uint32_t i = 0; !is_idle(); i++, run(1))
-		assert_true(i < 2000);
+		assert_true(i < 4000);
+	groups_check();
 	for (const struct command *c = commands; c < commands + commands_n; c++) {
 		struct operation op;
 
 		assert_true(c->made[0] <= (c->id && !c->refused));
-		if (!c->id || !operation_find(store, c->id, &op))
+		if (!c->id || c->restores || !operation_find(store, c->id, &op))
 			continue;
 		assert_int_equal(c->made[0], op.r.stored);
 		for (uint32_t i = 1; i < STEPS; i++) {
@@ -353,6 +425,12 @@ static void kill_jobs(void)
 static void run_until_job(void)
 {
 	for (uint32_t before = jobs_n, i = 0; jobs_n == before; i++, run_nodes(1))
+		assert_true(i < 100);
+}
+
+static void run_until_deleted(void)
+{
+	for (uint32_t i = 0; groups[1].fate == GROUP_LIVE; i++, run(1))
 		assert_true(i < 100);
 }
 
@@ -508,26 +586,138 @@ static void test_entries_are_limited(void **state)
 	assert_true(operation_find(store, 2, &op));
 }
 
+enum interruption {
+	KILL_JOB,
+	KILL_XOSD,
+	LOSE_MACHINE,
+	CUT_OFF,
+	STOP_VNODED,
+	CANCEL,
+	TAKE_NAME,
+	INTERRUPTIONS
+};
+
+static void interrupt(enum interruption how, const struct command *c)
+{
+	nodes[0].isolated = how == LOSE_MACHINE || how == CUT_OFF;
+	nodes[0].without_vnoded = how == STOP_VNODED;
+	if (how == KILL_JOB || how == TAKE_NAME)
+		kill_jobs();
+	if (how == KILL_XOSD || how == LOSE_MACHINE)
+		restart(&nodes[0]);
+	if (how == CANCEL)
+		cancel(c->id);
+	if (how == TAKE_NAME)
+		stranger_creates();
+	groups[holder].loading &= how != CUT_OFF;
+	/* The job wakes up after another node has ended its operation. */
+	for (uint32_t i = 0; how == CUT_OFF && !entry_of(c).r.ended; i++, run_nodes(1)) {
+		assert_true(i < 2000);
+		for (struct job *j = jobs + 1; j < jobs + jobs_n; j++)
+			job_step(j);
+	}
+	nodes[0].isolated = how == LOSE_MACHINE;
+}
+
+static void test_interrupted_restore_is_finished_or_undone(void **state)
+{
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < 4 * INTERRUPTIONS * (DELETION_TICKS + 12); i++) {
+		const enum interruption how = i / 4 % INTERRUPTIONS;
+		struct command *c;
+		bool done;
+
+		begin(i);
+		c = restore(0, i & 1, i & 2);
+		run_until_job();
+		run(i / 4 / INTERRUPTIONS);
+		interrupt(how, c);
+		settle();
+		done = entry_of(c).r.state == WIRE_OPERATION_STATE_DONE;
+		assert_true(holder && done == (groups[1].fate == GROUP_ERASED));
+		assert_true(done || holder == 1 || how == TAKE_NAME);
+		kept += done;
+	}
+	assert_true(kept);
+}
+
+static void test_restore_is_left_to_a_machine_with_vnoded(void **state)
+{
+	struct command *c;
+
+	begin(1);
+	nodes[1].without_vnoded = true;
+	nodes[1].scheduler.delay_ns = 0;
+	nodes[2].scheduler.delay_ns = OPERATION_DELAY_NS;
+	c = restore(0, true, false);
+	run_until_deleted();
+	interrupt(LOSE_MACHINE, c);
+	settle();
+	assert_int_equal(entry_of(c).r.attempts, 2);
+	assert_int_equal(entry_of(c).r.node.b[0], 3);
+}
+
+static void test_restore_that_always_dies_is_given_up(void **state)
+{
+	struct command *c;
+
+	begin(1);
+	c = restore(0, true, false);
+	run_until_deleted();
+	for (uint32_t i = 1; i < OPERATION_SETTLINGS_MAX; i++) {
+		kill_jobs();
+		run_until_job();
+	}
+	kill_jobs();
+	run_nodes(4);
+	assert_int_equal(entry_of(c).r.state, WIRE_OPERATION_STATE_FAILED);
+	assert_int_equal(groups[1].fate, GROUP_DELETED);
+}
+
+static void inject_machine_fault(struct node *n)
+{
+	const uint32_t fault = below(16);
+
+	if (fault < 3)
+		restart(n);
+	else if (fault < 7)
+		n->isolated = fault == 3;
+	else if (fault < 9)
+		n->full = fault == 7;
+	else if (fault < 12)
+		n->without_vnoded = fault == 9;
+	else if (fault < 14)
+		n->ahead_s = below(4 * 3600) - 2 * 3600ULL;
+	else
+		n->ahead_ns += below(120) * ENV_SEC;
+}
+
 static void inject_fault(void)
 {
 	struct node *n = &nodes[below(NODES)];
 	struct job *j = n->jobs[below(2)];
-	uint32_t fault = below(16);
+	uint32_t fault = below(24);
 
-	if (fault < 6)
+	store_full = fault == 0 || (store_full && below(2));
+	if (fault < 4)
 		apply(below(NODES));
-	else if (fault < 9 && j)
+	else if (fault < 7)
+		restore(below(NODES), below(4), below(2));
+	else if (fault < 11 && j)
 		job_end(j, 0);
-	else if (fault == 9 && commands_n)
+	else if (fault == 11 && commands_n)
 		commands[commands_n - 1].killed = true;
-	else if (fault == 10)
-		cancel(operation_last_id(store) - below(2));
-	else if (fault == 11)
-		restart(n);
 	else if (fault == 12)
+		cancel(operation_last_id(store) - below(2));
+	else if (fault == 13)
 		run_nodes(below(200));
-	else if (fault > 12)
-		n->isolated = fault == 13;
+	else if (fault == 14)
+		run(below(200));
+	else if (fault == 15)
+		stranger_creates();
+	else if (fault > 15)
+		inject_machine_fault(n);
 }
 
 static void test_random_faults(void **state)
@@ -543,9 +733,9 @@ static void test_random_faults(void **state)
 		faulty = true;
 		for (int i = 0; i < 40; i++, run(below(12)))
 			inject_fault();
-		faulty = false;
+		faulty = store_full = false;
 		for (struct node *n = nodes; n < nodes + NODES; n++)
-			n->isolated = false;
+			n->isolated = n->full = n->without_vnoded = false;
 		settle();
 		operation_for_each(op, store)
 			ends[op.r.state]++;
@@ -566,8 +756,12 @@ int main(void)
 		cmocka_unit_test(test_no_step_begins_after_a_cancellation),
 		cmocka_unit_test(test_job_that_always_dies_is_given_up),
 		cmocka_unit_test(test_entries_are_limited),
+		cmocka_unit_test(test_interrupted_restore_is_finished_or_undone),
+		cmocka_unit_test(test_restore_is_left_to_a_machine_with_vnoded),
+		cmocka_unit_test(test_restore_that_always_dies_is_given_up),
 		cmocka_unit_test(test_random_faults),
 	};
 
+	cmocka_set_test_filter(getenv("XOS_TEST"));
 	return cmocka_run_group_tests(tests, nullptr, release);
 }
