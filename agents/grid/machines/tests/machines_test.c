@@ -755,6 +755,7 @@ static void test_random_commands_and_faults(void **state)
 		print_message("%s: %u done, %u refused, %u unfinished\n", command_names[i],
 			      verdicts[i][MACHINE_DONE], verdicts[i][MACHINE_REFUSED],
 			      verdicts[i][MACHINE_UNFINISHED]);
+	print_message("full disks have refused %u writes\n", full_refusals);
 	assert_true(n < SEEDS || all_outcomes_seen());
 }
 

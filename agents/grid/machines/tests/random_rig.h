@@ -83,6 +83,40 @@ static inline void clock_step(void)
 		pass_time(RING_CLOCK_HOLD_US / 1000000);
 }
 
+/* The machines whose stores accept no new data of clients, and the writes that these have refused. */
+static uint32_t full_disks, full_refusals;
+static const struct store_ops *plain_store;
+
+static inline int submit_unless_full(struct store *store, const struct store_op *ops, uint32_t n,
+				     struct store_ticket *ticket)
+{
+	uint32_t i = 0;
+
+	while (!net->peer[i].disk || store_mem_store(net->peer[i].disk) != store)
+		i++;
+	ticket->disk_full = ticket->grows && has(full_disks, i);
+	full_refusals += ticket->disk_full;
+	return ticket->disk_full ? -ENOSPC : plain_store->submit(store, ops, n, ticket);
+}
+
+static inline void disks_fill(uint32_t set)
+{
+	static struct store_ops limited;
+
+	trace("full disks %#x", set);
+	full_disks = set & running();
+	for_each_machine(m) {
+		struct store *store = m->up ? store_mem_store(net->peer[m->index].disk) : NULL;
+
+		if (!store || store->ops == &limited)
+			continue;
+		plain_store = store->ops;
+		limited = *plain_store;
+		limited.submit = submit_unless_full;
+		store->ops = &limited;
+	}
+}
+
 static inline void random_action(void)
 {
 	uint32_t target = one_of(running()), kind = draw(12);
@@ -100,6 +134,8 @@ static inline void random_action(void)
 		command(target, remove_step, one_of(off), 0);
 	else if (!draw(12))
 		clock_step();
+	else if (!draw(12))
+		disks_fill(full_disks ? 0 : draw(1U << NODES_MAX) | 1U << target);
 	else
 		random_command(one_of(running()), target);
 	for (uint32_t ticks = draw(2) * draw(40); ticks; ticks--) {
@@ -113,6 +149,7 @@ static inline void converge(void)
 {
 	partition(0);
 	clocks_set(0);
+	disks_fill(0);
 	for (int i = 0; i < ADMINS; i++)
 		admin_end(&admins[i]);
 	for_each_machine(m) {

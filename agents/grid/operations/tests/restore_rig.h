@@ -3,6 +3,13 @@
 #ifndef _XOS_OPERATIONS_TESTS_RESTORE_RIG_H
 #define _XOS_OPERATIONS_TESTS_RESTORE_RIG_H
 
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <grid/operations/record.h>
 #include <grid/operations/replacement.h>
 
 constexpr uint32_t GROUPS_MAX = 512;
