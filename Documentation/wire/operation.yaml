@@ -99,6 +99,7 @@ attribute-sets:
       - { name: state, type: u32, enum: operation-state, required: true, doc: Its state. }
       - { name: attempts, type: u32, required: true, doc: Jobs that were started for it. Only the latest may write. }
       - { name: phase, type: binary, max-len: operation-phase-max, required: true, doc: The step that has begun last. }
+      - { name: duty, type: flag, doc: xosd has started it. No other operation waits for it. }
       - { name: stored, type: flag, doc: Its update of the desired state has committed. }
       - { name: creating, type: flag, doc: The step creates a virtual node. }
       - { name: abortable, type: flag, doc: The step may be interrupted. }
@@ -185,6 +186,7 @@ messages:
       - { name: person, type: binary, max-len: 64, required: true, doc: Who submitted it. }
       - { name: submitted, type: u64, required: true, doc: Seconds since 1970. }
       - { name: phase, type: binary, max-len: operation-phase-max, doc: The step that has begun last. }
+      - { name: duty, type: flag, doc: xosd has started it. No other operation waits for it. }
       - { name: cancelling, type: flag, doc: It ends after this step. }
       - { name: ended, type: u64, doc: Seconds since 1970. }
       - { name: version, type: u64, doc: The version of its last change; absent if it has changed nothing. }

@@ -6,16 +6,21 @@
 
 #include <common/daemon/log.h>
 #include <common/secure/file.h>
+#include <grid/hub/backup_plan.h>
 #include <grid/hub/backups.h>
 
 constexpr uint64_t BACKUP_CHECK_S = 60;
 constexpr uint64_t REBUILD_RETRY_NS = 10 * ENV_SEC;
 
-/* A job logs its own errors. */
-static void backup_ended(void *ctx, const struct wire_operation_result *result, struct bytes items)
+/* A cancelled backup is repeated as late as one that has failed. */
+static void backup_ended(void *ctx, enum duty_end how)
 {
-	if (!result)
+	struct duties *d = ctx;
+
+	if (how == DUTY_KILLED)
 		log_say(ENV_WARN, "the job for the scheduled backups was killed; it is repeated");
+	if (how == DUTY_CANCELLED)
+		env_timer_set(d->env, &d->backup_timer, BACKUP_RETRY_S * ENV_SEC);
 }
 
 /* The job decides whether anything is due, because that also depends on the disk and on a selection. */
@@ -27,21 +32,23 @@ static void check_backups(void *ctx)
 	int err;
 
 	env_timer_set(d->env, &d->backup_timer, d->backup_period_ns);
-	if (d->backup.poll || !backups_schedule(desired_current(d->desired), &schedule))
+	if (duty_runs(&d->backup) || !backups_schedule(desired_current(d->desired), &schedule))
 		return;
-	d->backup = (struct worker_job){ .done = backup_ended };
-	err = worker_job_start(d->worker, &d->backup, &m, nullptr, 0);
+	err = duty_start(&d->backup, &m);
 	if (err)
 		log_say(ENV_WARN, "no scheduled backup is made here: " WORKER_PROGRAM ": %s",
 			strerror(-err));
 }
 
 /* The job repeats failed steps by itself, so one that has a result has nothing left to try. */
-static void rebuild_ended(void *ctx, const struct wire_operation_result *result, struct bytes items)
+static void rebuild_ended(void *ctx, enum duty_end how)
 {
 	struct duties *d = ctx;
 
-	if (result)
+	if (how == DUTY_CANCELLED)
+		log_say(ENV_WARN,
+			"the restore of the backup was cancelled; run \"xosctl init resume\" or \"xosctl init abandon\"");
+	if (how != DUTY_KILLED)
 		return;
 	log_say(ENV_WARN, "the job that restores the backup was killed; it is repeated");
 	env_timer_set(d->env, &d->rebuild_timer, REBUILD_RETRY_NS);
@@ -54,8 +61,7 @@ static void start_rebuild(void *ctx)
 	const struct wire_operation_job m = { .kind = WIRE_OPERATION_JOB_KIND_REBUILD,
 					      .request = bytes_str(d->data_dir) };
 
-	d->rebuild = (struct worker_job){ .done = rebuild_ended, .ctx = d };
-	if (worker_job_start(d->worker, &d->rebuild, &m, nullptr, 0))
+	if (duty_start(&d->rebuild, &m))
 		env_timer_set(d->env, &d->rebuild_timer, REBUILD_RETRY_NS);
 }
 
@@ -64,6 +70,8 @@ void duties_start(struct duties *d)
 	const char *given = getenv("XOS_BACKUP_CHECK_SECONDS");
 	char path[SECURE_PATH_MAX];
 
+	d->backup = (struct duty){ .all = d->operations, .done = backup_ended, .ctx = d };
+	d->rebuild = (struct duty){ .all = d->operations, .done = rebuild_ended, .ctx = d };
 	d->backup_period_ns =
 		(given && *given ? strtoull(given, nullptr, 10) : BACKUP_CHECK_S) * ENV_SEC;
 	d->backup_timer = (struct env_timer){ .fire = check_backups, .ctx = d };
@@ -80,6 +88,6 @@ void duties_stop(struct duties *d)
 		return;
 	env_timer_cancel(d->env, &d->backup_timer);
 	env_timer_cancel(d->env, &d->rebuild_timer);
-	worker_job_abandon(&d->backup);
-	worker_job_abandon(&d->rebuild);
+	duty_abandon(&d->backup);
+	duty_abandon(&d->rebuild);
 }

@@ -3,20 +3,20 @@
 #ifndef _XOS_XOSD_DUTIES_H
 #define _XOS_XOSD_DUTIES_H
 
-#include <frontends/control/worker/worker.h>
+#include <frontends/control/worker/duty.h>
 #include <grid/desired/desired.h>
 
 /* The caller zeroes it and sets the first four fields. */
 struct duties {
 	struct env *env;
 	struct desired *desired;
-	struct worker *worker;
+	struct operations *operations;
 	const char *data_dir;
 	uint64_t backup_period_ns;
 	struct env_timer backup_timer;
-	struct worker_job backup;
+	struct duty backup;
 	struct env_timer rebuild_timer;
-	struct worker_job rebuild;
+	struct duty rebuild;
 };
 
 void duties_start(struct duties *d);

@@ -630,7 +630,7 @@ static int setup_operations(struct xosd *x)
 	x->requests.operations = &x->operations;
 	x->duties = (struct duties){ .env = env_uv_env(x->agent.env),
 				     .desired = x->agent.desired,
-				     .worker = &x->worker,
+				     .operations = &x->operations,
 				     .data_dir = x->config.agent.data_dir };
 	duties_start(&x->duties);
 	return err ? agent_fail_errno(WORKER_PROGRAM, err) : 0;
@@ -703,8 +703,7 @@ static int setup_health(struct xosd *x)
 
 	x->site_certificates = (struct site_certificates){ .config = &x->config,
 							   .desired = x->agent.desired,
-							   .requests = &x->requests,
-							   .worker = &x->worker };
+							   .requests = &x->requests };
 	site_certificates_start(&x->site_certificates);
 	x->health = node_health_create(&targets, x->agent.desired);
 	return x->health ? 0 : agent_fail_errno("memory", -ENOMEM);

@@ -60,9 +60,9 @@ static void publish_challenges(void *ctx)
 }
 
 /* A job logs its own errors, and stores them in the record. */
-static void job_ended(void *ctx, const struct wire_operation_result *result, struct bytes items)
+static void job_ended(void *ctx, enum duty_end how)
 {
-	if (!result)
+	if (how == DUTY_KILLED)
 		log_say(ENV_WARN, "the job for a certificate was killed; its lease will expire");
 }
 
@@ -90,8 +90,7 @@ static bool offer_job(struct site_certificates *sc, const struct desired_state *
 	if (!due || wire_acme_job_encode(&job, &b))
 		return false;
 	m.request = buf_bytes(&b);
-	sc->job = (struct worker_job){ .done = job_ended };
-	return !worker_job_start(sc->worker, &sc->job, &m, NULL, 0);
+	return !duty_start(&sc->job, &m);
 }
 
 static bool offer_any(struct site_certificates *sc, const struct desired_state *s, uint64_t now_s,
@@ -161,7 +160,7 @@ static void check(void *ctx)
 	if (!desired_fresh(sc->desired) || llabs(clock.ahead_us) > ACME_SKEW_S * 1000000LL)
 		return;
 	clean_up(sc, s, now_s);
-	if (sc->job.poll || !*sc->config->acme_directory || offer_any(sc, s, now_s, false))
+	if (duty_runs(&sc->job) || !*sc->config->acme_directory || offer_any(sc, s, now_s, false))
 		return;
 	if (env_now(env) >= sc->survey_ns && offer_any(sc, s, now_s, true))
 		sc->survey_ns = env_now(env) + ACME_SURVEY_S * ENV_SEC;
@@ -170,6 +169,7 @@ static void check(void *ctx)
 void site_certificates_start(struct site_certificates *sc)
 {
 	sc->timer = (struct env_timer){ .fire = check, .ctx = sc };
+	sc->job = (struct duty){ .all = sc->requests->operations, .done = job_ended };
 	sc->cleanup.done = cleaned;
 	sc->cleanup.ctx = sc;
 	sc->watch = (struct desired_watch){ .changed = publish_challenges, .ctx = sc };
@@ -183,7 +183,7 @@ void site_certificates_stop(struct site_certificates *sc)
 	if (!sc->requests)
 		return;
 	env_timer_cancel(env_uv_env(sc->requests->env), &sc->timer);
-	worker_job_abandon(&sc->job);
+	duty_abandon(&sc->job);
 	desired_unwatch(&sc->watch);
 	desired_update_cancel(&sc->cleanup);
 	free(sc->requests->certificates);

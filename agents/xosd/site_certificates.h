@@ -6,16 +6,15 @@
 #ifndef _XOS_XOSD_SITE_CERTIFICATES_H
 #define _XOS_XOSD_SITE_CERTIFICATES_H
 
-#include <frontends/control/worker/worker.h>
+#include <frontends/control/worker/duty.h>
 #include <grid/desired/desired.h>
 
-/* The caller zeroes it and sets the first four fields. The list is &requests.certificates. */
+/* The caller zeroes it and sets the first three fields. The list is &requests.certificates. */
 struct site_certificates {
 	const struct xosd_config *config;
 	struct desired *desired;
 	struct requests *requests;
-	struct worker *worker;
-	struct worker_job job;
+	struct duty job;
 	struct env_timer timer;
 	struct desired_watch watch;
 	struct desired_update cleanup;

@@ -121,6 +121,7 @@ struct wire_operation_item operation_item(const struct operation *op)
 		.submitted = r->submitted,
 		.phase = r->phase,
 		.has_phase = r->phase.len && r->state != WIRE_OPERATION_STATE_DONE,
+		.duty = r->duty,
 		.cancelling = r->cancelling,
 		.ended = r->ended,
 		.has_ended = r->ended,

@@ -38,9 +38,9 @@ static inline bool operation_has_ended(uint32_t state)
 }
 
 /* Must later operations wait? */
-static inline bool operation_excludes(uint32_t state)
+static inline bool operation_excludes(uint32_t state, bool duty)
 {
-	return state <= WIRE_OPERATION_STATE_RUNNING;
+	return state <= WIRE_OPERATION_STATE_RUNNING && !duty;
 }
 
 /* Return: @out. */

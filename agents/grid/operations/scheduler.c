@@ -13,15 +13,17 @@
 #define SERIAL_KIND "lock"
 #define SERIAL_NAME "operations"
 
-/* @blocker: the first operation for which later ones wait. @oldest_ended may be 0. */
+/* @blocker: the first operation for which later ones wait. The other two numbers may be 0. */
 struct view {
 	const struct desired_state *s;
 	uint64_t now_ns;
 	uint64_t now_s;
 	uint32_t entries;
 	uint32_t active;
+	uint32_t duties;
 	uint64_t blocker;
 	uint64_t oldest_ended;
+	uint64_t ended_duty;
 };
 
 static struct view view_of(const struct desired_state *s, uint64_t now_ns, uint64_t now_s)
@@ -31,7 +33,10 @@ static struct view view_of(const struct desired_state *s, uint64_t now_ns, uint6
 	operation_for_each(op, s) {
 		v.entries++;
 		v.active += !op.r.ended;
-		if (!v.blocker && operation_excludes(op.r.state))
+		v.duties += !op.r.ended && op.r.duty;
+		if (!v.ended_duty && op.r.ended && op.r.duty)
+			v.ended_duty = op.id;
+		if (!v.blocker && operation_excludes(op.r.state, op.r.duty))
 			v.blocker = op.id;
 		if (!v.oldest_ended && op.r.ended)
 			v.oldest_ended = op.id;
@@ -72,6 +77,18 @@ int scheduler_add(struct scheduler *c, uint64_t nonce, const char *command, stru
 		return i;
 	}
 	return -EBUSY;
+}
+
+int scheduler_add_duty(struct scheduler *c, uint64_t nonce, const char *command)
+{
+	int task = scheduler_add(c, nonce, command, bytes_str("xosd"));
+
+	if (task >= 0) {
+		c->tasks[task].duty = true;
+		c->tasks[task].attempt = 1;
+		c->tasks[task].job = TASK_RUNNING;
+	}
+	return task;
 }
 
 void scheduler_withdraw(struct scheduler *c, uint32_t task)
@@ -124,8 +141,18 @@ static enum scheduler_action submit(struct scheduler *c, const struct view *v,
 					     .machine = bytes_str(c->machine),
 					     .person = bytes_str(t->person),
 					     .command = bytes_str(t->command),
-					     .submitted = v->now_s } };
+					     .submitted = v->now_s,
+					     .state = t->duty ? WIRE_OPERATION_STATE_RUNNING :
+								WIRE_OPERATION_STATE_QUEUED,
+					     .attempts = t->attempt,
+					     .duty = t->duty,
+					     .abortable = t->duty } };
+	uint64_t dropped = t->duty && !MUTANT(operation_duties_flood) ? v->ended_duty : 0;
 
+	if (t->duty && (t->job == TASK_IDLE || v->duties >= OPERATIONS_DUTIES_MAX)) {
+		t->nonce = 0;
+		return SCHEDULER_RELEASE;
+	}
 	if (v->active >= OPERATIONS_ACTIVE_MAX) {
 		t->nonce = 0;
 		return SCHEDULER_REFUSE;
@@ -135,10 +162,11 @@ static enum scheduler_action submit(struct scheduler *c, const struct view *v,
 		touch(OPERATION_LEASE_KIND, u->name, entry_of(v->s, OPERATION_LEASE_KIND, op.id));
 	u->v[u->n++] =
 		touch(SERIAL_KIND, SERIAL_NAME, desired_find(v->s, SERIAL_KIND, SERIAL_NAME));
-	if (v->entries >= OPERATIONS_KEPT_MAX)
+	if (!dropped && v->entries >= OPERATIONS_KEPT_MAX)
+		dropped = v->oldest_ended;
+	if (dropped)
 		u->v[u->n++] = (struct desired_change){ .kind = OPERATION_KIND,
-							.name = operation_name(v->oldest_ended,
-									       c->dropped),
+							.name = operation_name(dropped, c->dropped),
 							.remove = true };
 	t->renewed_ns = v->now_ns;
 	return SCHEDULER_SUBMIT;
@@ -190,6 +218,8 @@ static enum scheduler_action advance_idle(struct scheduler *c, const struct view
 	}
 	if (v->now_ns < t->paused_ns)
 		return SCHEDULER_WAIT;
+	if (t->duty && op.r.cancelling && t->state != WIRE_OPERATION_STATE_DONE)
+		t->state = 0;
 	if (t->state) {
 		op.r.status = t->status;
 		op.r.version = t->version;
@@ -198,6 +228,9 @@ static enum scheduler_action advance_idle(struct scheduler *c, const struct view
 	/* Otherwise a job completes the step that was interrupted, and then sees the request. */
 	if (op.r.cancelling && op.r.abortable && !op.r.has_replacement)
 		return end(c, v, &op, WIRE_OPERATION_STATE_CANCELLED, "it was cancelled");
+	if (t->duty)
+		return end(c, v, &op, WIRE_OPERATION_STATE_FAILED,
+			   "its job was killed; xosd repeats it");
 	if (op.r.attempts > t->attempt) {
 		t->attempt = op.r.attempts;
 		t->job = TASK_RUNNING;
@@ -247,14 +280,14 @@ static enum scheduler_action advance(struct scheduler *c, const struct view *v,
 	struct operation op;
 	bool found = find_entry(c, v, t, &op);
 
-	xassert(t->id || (t->job == TASK_IDLE && !t->attempt));
+	xassert(t->id || t->duty || (t->job == TASK_IDLE && !t->attempt));
 	xassert(!t->state || t->job == TASK_IDLE);
 	if (!t->id) {
 		t->id = found ? op.id : 0;
 		return found ? SCHEDULER_ACCEPT : submit(c, v, t);
 	}
 	if (!found || op.r.ended) {
-		if (t->job != TASK_IDLE)
+		if (t->job != TASK_IDLE && !t->duty)
 			return may_have_deleted(v, t) ? SCHEDULER_WAIT : stop_job(t);
 		t->nonce = 0;
 		return SCHEDULER_RELEASE;
@@ -305,6 +338,7 @@ static struct scheduler_decision fail_ownerless(struct scheduler *c, const struc
 
 	snprintf(text, sizeof(text), "xosd on %.*s %s; %s", (int)op->r.machine.len,
 		 (const char *)op->r.machine.data, why,
+		 op->r.duty   ? "the result is in its log" :
 		 op->r.stored ? "the completed changes stay, so apply the file again" :
 				"nothing was changed");
 	end(c, v, op, WIRE_OPERATION_STATE_FAILED, text);
@@ -389,6 +423,7 @@ void operations_check(const struct desired_state *s)
 	uint32_t leases = 0;
 
 	xassert(v.active <= OPERATIONS_ACTIVE_MAX && v.entries <= OPERATIONS_KEPT_MAX);
+	xassert(v.duties <= OPERATIONS_DUTIES_MAX);
 	desired_for_each(e, s, OPERATION_LEASE_KIND)
 		leases++;
 	xassert(leases == v.active);
@@ -400,7 +435,7 @@ void operations_check(const struct desired_state *s)
 		xassert(r->attempts <= attempts_max(&op));
 		xassert(r->ended || !r->attempts == (r->state == WIRE_OPERATION_STATE_QUEUED));
 		/* At most one changes the grid, and none has overtaken an earlier one. */
-		xassert(!r->attempts || !v.blocker || op.id <= v.blocker);
+		xassert(!r->attempts || r->duty || !v.blocker || op.id <= v.blocker);
 		xassert((!r->stored && !r->has_replacement) || r->attempts);
 	}
 }

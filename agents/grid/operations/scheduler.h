@@ -14,7 +14,9 @@
 
 /* Operations of the grid that have not ended. */
 #define OPERATIONS_ACTIVE_MAX  16
-/* Entries in all. A new operation replaces the oldest one that has ended. */
+/* Of these, the duties. Further ones run without an entry. */
+#define OPERATIONS_DUTIES_MAX	8
+/* Entries in all. A new operation replaces the oldest one that has ended, and a duty always an earlier duty. */
 #define OPERATIONS_KEPT_MAX    48
 /* Jobs for one operation. */
 #define OPERATION_ATTEMPTS_MAX 3
@@ -36,6 +38,7 @@ enum task_job { TASK_IDLE, TASK_RUNNING, TASK_STOPPING };
  * struct operation_task - an operation whose input this node has, or that it has adopted
  * @nonce: random; 0 in a free slot
  * @command: what it does
+ * @duty: its one job was started without it, and is stopped only by a cancellation
  * @person: who submitted it
  * @id: 0 until its entry has been seen
  * @attempt: the number of its latest job
@@ -51,6 +54,7 @@ enum task_job { TASK_IDLE, TASK_RUNNING, TASK_STOPPING };
 struct operation_task {
 	uint64_t nonce;
 	const char *command;
+	bool duty;
 	char person[WIRE_OPERATION_RECORD_PERSON_LEN_MAX + 1];
 	uint64_t id;
 	uint32_t attempt;
@@ -106,7 +110,7 @@ struct scheduler {
  * @SCHEDULER_REFUSE: the grid has OPERATIONS_ACTIVE_MAX operations; respond, and free the input
  * @SCHEDULER_START: start a job, and call scheduler_job_ended() later
  * @SCHEDULER_STOP: kill the job
- * @SCHEDULER_RELEASE: free the input
+ * @SCHEDULER_RELEASE: free the input. The job of a duty may go on
  */
 enum scheduler_action {
 	SCHEDULER_WAIT,
@@ -130,6 +134,8 @@ struct scheduler_decision {
 /* Take a new input. @nonce is not 0, and @command is a literal. Return: the index of its task, or -EBUSY. */
 [[nodiscard]] int scheduler_add(struct scheduler *c, uint64_t nonce, const char *command,
 				struct bytes person);
+/* The same for a duty whose job runs. */
+[[nodiscard]] int scheduler_add_duty(struct scheduler *c, uint64_t nonce, const char *command);
 /* Drop a task that has no number yet. It never runs, even if its entry has been stored. */
 void scheduler_withdraw(struct scheduler *c, uint32_t task);
 /* @result is NULL if the job was killed, or could not be started. */

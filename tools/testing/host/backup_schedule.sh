@@ -82,4 +82,16 @@ holds "which is whole" on 5 backup verify remote/2* identity key
 holds "and logged" wait_until 60 grep 'own/m5/2.* is written and verified' "$g/5/xosd.log"
 prints_nothing "a command from cron finds nothing left to do" tick 5
 
+# This upload lasts until it is cancelled.
+backup_is() { on 5 -j operation | jq_true "map(select(.command == \"backup\")) | .[-1].state == \"$1\""; }
+wait_until 60 on 5 backup schedule dir "$PWD/slow" upload "exec flock -F $PWD/uploading sleep 999" >/dev/null 2>&1
+wait_until 60 eval '! flock -n uploading true' || bail "no upload"
+holds "a long backup is an operation" wait_until 60 backup_is running
+matches "$(on 5 status)" 'operation [0-9]+ .* xosd on m5: backup +running' "which status shows"
+echo 'settings: {grid.rebuild-seconds: 333}' >grid.yaml
+holds "and which delays no other" on 5 apply grid.yaml
+on 5 operation cancel "$(on 5 -j operation | jq '.[] | select(.state == "running").id')" >out
+holds "it can be cancelled" wait_until 60 backup_is cancelled
+holds "which stops its upload" wait_until 60 flock -n uploading true
+
 done_testing

@@ -93,7 +93,7 @@ static int await_others(void)
 	for (; !(status = agent_need_admin() ?: operations_get(&all)); usleep(WAIT_POLL_US)) {
 		const struct wire_operation_item *m = all.v;
 
-		while (m < all.v + all.n && !operation_excludes(m->state))
+		while (m < all.v + all.n && !operation_excludes(m->state, m->duty))
 			m++;
 		if (m == all.v + all.n)
 			break;

@@ -118,6 +118,10 @@ static void input_free(struct operation_input *in)
 {
 	const struct bytes request = in->message.request;
 
+	if (in->duty) {
+		in->duty->task = -1;
+		in->all->count.unlisted++;
+	}
 	worker_job_abandon(&in->job);
 	uploads_free(in->uploads);
 	if (request.data)
@@ -165,6 +169,24 @@ void operations_submit(struct operations *o, struct control_client *client, uint
 	schedule(o);
 }
 
+void operations_list_duty(struct operations *o, struct duty *d)
+{
+	d->task = scheduler_add_duty(&o->scheduler, env_random(o->env) | 1,
+				     wire_operation_job_kind_name(d->kind));
+	o->count.unlisted += d->task < 0;
+	if (d->task >= 0)
+		o->inputs[d->task] = (struct operation_input){ .all = o, .duty = d };
+	schedule(o);
+}
+
+void operations_end_duty(struct operations *o, struct duty *d,
+			 const struct wire_operation_result *result)
+{
+	o->inputs[d->task].duty = nullptr;
+	scheduler_job_ended(&o->scheduler, (uint32_t)d->task, result);
+	schedule(o);
+}
+
 /* --- decisions --------------------------------------------------------------------------- */
 
 static void job_ended(void *ctx, const struct wire_operation_result *result, struct bytes items)
@@ -200,13 +222,21 @@ static void start_job(struct operations *o, uint32_t task)
 	job_ended(in, nullptr, bytes_str(""));
 }
 
+static void stop_job(struct operation_input *in)
+{
+	if (in->duty)
+		in->duty->cancelled = true;
+	worker_job_stop(in->duty ? &in->duty->job : &in->job);
+}
+
 static void accept_task(struct operations *o, uint32_t task)
 {
 	struct operation_input *in = &o->inputs[task];
 	struct operation op;
 
 	o->count.submitted++;
-	if (operation_find(desired_current(o->hub->desired), o->scheduler.tasks[task].id, &op))
+	if (in->client &&
+	    operation_find(desired_current(o->hub->desired), o->scheduler.tasks[task].id, &op))
 		operation_send(in->client, in->seq, &op);
 	respond(in, 0, "");
 }
@@ -256,10 +286,10 @@ static void act(struct operations *o, struct scheduler_decision d)
 		start_job(o, d.task);
 		break;
 	case SCHEDULER_STOP:
-		worker_job_stop(&o->inputs[d.task].job);
+		stop_job(&o->inputs[d.task]);
 		break;
 	case SCHEDULER_REFUSE:
-		o->count.refused++;
+		o->count.refused += !o->scheduler.tasks[d.task].duty;
 		respond(&o->inputs[d.task], -EBUSY, too_many);
 		[[fallthrough]];
 	case SCHEDULER_RELEASE:

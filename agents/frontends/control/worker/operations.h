@@ -7,7 +7,7 @@
 #include <grid/hub/hub.h>
 #include <grid/operations/scheduler.h>
 
-#include "worker.h"
+#include "duty.h"
 
 /* Exports, comparisons and reads of the history at once. Each has a process. */
 #define GRID_QUERIES_MAX 4
@@ -16,6 +16,8 @@
 	X(submitted, "operations_submitted", "Operations that this node has accepted.");                  \
 	X(refused, "operations_refused",                                                                  \
 	  "Operations refused because too many had not ended, or they had too many uploads.");            \
+	X(unlisted, "operations_unlisted",                                                                \
+	  "Failed attempts to list a running backup, certificate order or rebuild as an operation.");     \
 	X(interrupted, "operations_interrupted",                                                          \
 	  "Jobs of operations that ended without a result.");                                             \
 	X(queries_refused, "grid_queries_refused",                                                        \
@@ -39,6 +41,7 @@ struct uploads;
  * @client: until it has its response
  * @seq: of its request
  * @job: the latest one
+ * @duty: has the job instead, while that runs; NULL for other operations
  */
 struct operation_input {
 	struct operations *all;
@@ -47,6 +50,7 @@ struct operation_input {
 	struct control_client *client;
 	uint32_t seq;
 	struct worker_job job;
+	struct duty *duty;
 };
 
 /**
@@ -89,6 +93,12 @@ void operations_upload(struct operations *o, struct control_client *client, int 
 /* Copy @job, whose request names @uploads descriptors, and respond to the client when it is stored. */
 void operations_submit(struct operations *o, struct control_client *client, uint32_t seq,
 		       struct wire_operation_job job, uint32_t uploads);
+
+/* Give the running @d a task, if one is free. It loses that if it gets no entry, or its entry expires. */
+void operations_list_duty(struct operations *o, struct duty *d);
+/* The job of @d, which has a task, has ended. */
+void operations_end_duty(struct operations *o, struct duty *d,
+			 const struct wire_operation_result *result);
 
 /* Send an operation-item. */
 void operation_send(struct control_client *client, uint32_t seq, const struct operation *op);

@@ -41,7 +41,7 @@ void console_operations(FILE *f, const struct status_view *v)
 {
 	static const char *const heads[] = { "Number", "Command", "State",	    "Submitted",
 					     "By",     "Machine", "Step or result", nullptr };
-	const char *note = "No grid file has been applied yet.";
+	const char *note = "No operations are recorded.";
 	struct operation op;
 
 	html_table_begin(f, "operations", "Latest operations", heads);

@@ -28,14 +28,14 @@ constexpr uint32_t SEEDS = 40;
 /* @made counts how often each step has taken effect. @backup is that of a restore. */
 struct command {
 	uint64_t id;
-	bool killed, refused, restores;
+	bool killed, refused, restores, duty;
 	struct restore backup;
 	uint32_t made[STEPS];
 };
 
 /* A job reads the entry, commits it with the beginning of a step, and then makes the step. */
 struct job {
-	enum { JOB_GONE, JOB_READS, JOB_COMMITS, JOB_WORKS, JOB_RESTORES } next;
+	enum { JOB_GONE, JOB_READS, JOB_COMMITS, JOB_WORKS, JOB_RESTORES, JOB_ON_DUTY } next;
 	/* NULL if its xosd has restarted, and it has not noticed yet. */
 	struct node *node;
 	uint32_t task, attempt, step;
@@ -171,6 +171,9 @@ static void job_step(struct job *j)
 								 .space = !n->full,
 								 .commit = try_commit }))
 			job_end(j, restore_state(&j->restore));
+	} else if (j->next == JOB_ON_DUTY) {
+		if (!j->step--)
+			job_end(j, WIRE_OPERATION_STATE_DONE);
 	} else if (j->next == JOB_READS) {
 		job_read(j);
 	} else if (j->next == JOB_COMMITS && commit(&j->update)) {
@@ -198,9 +201,19 @@ static struct command *command_of(const struct node *n, uint32_t task)
 	return &commands[n->scheduler.tasks[task].nonce - 1];
 }
 
+/* Its job goes on. */
+static void release_duty(struct node *n, uint32_t task)
+{
+	if (n->jobs[task] && n->jobs[task]->next == JOB_ON_DUTY) {
+		n->jobs[task]->node = nullptr;
+		n->jobs[task] = nullptr;
+	}
+}
+
 static void withdraw(struct node *n, uint32_t task)
 {
 	command_of(n, task)->refused = true;
+	release_duty(n, task);
 	scheduler_withdraw(&n->scheduler, task);
 }
 
@@ -231,6 +244,13 @@ static void start_job(struct node *n, uint32_t task)
 	j->restore.id = t->id;
 	j->restore.attempt = t->attempt;
 	n->jobs[task] = j;
+}
+
+static bool entry_is_cancelling(const struct desired_state *s, uint64_t id)
+{
+	struct operation op;
+
+	return operation_find(s, id, &op) && op.r.cancelling;
 }
 
 static void node_step(struct node *n)
@@ -267,10 +287,12 @@ static void node_step(struct node *n)
 		start_job(n, d.task);
 		break;
 	case SCHEDULER_STOP:
+		assert_true(!t->duty || entry_is_cancelling(n->copy, t->id));
 		job_end(n->jobs[d.task], 0);
 		break;
 	case SCHEDULER_REFUSE:
 	case SCHEDULER_RELEASE:
+		release_duty(n, d.task);
 		assert_null(n->jobs[d.task]);
 		break;
 	case SCHEDULER_WAIT:
@@ -344,6 +366,21 @@ static struct command *restore(uint32_t node, bool starts, bool provisional)
 	return c;
 }
 
+static struct command *duty(uint32_t node, uint32_t ticks)
+{
+	struct command *c = &commands[commands_n++];
+	struct node *n = &nodes[node];
+	int task = scheduler_add_duty(&n->scheduler, commands_n, "backup");
+
+	assert_true(commands_n <= COMMANDS_MAX && jobs_n < JOBS_MAX);
+	*c = (struct command){ .duty = true };
+	if (task >= 0) {
+		n->jobs[task] = &jobs[jobs_n++];
+		*n->jobs[task] = (struct job){ JOB_ON_DUTY, n, (uint32_t)task, .step = ticks };
+	}
+	return c;
+}
+
 static void cancel(uint64_t id)
 {
 	struct operation_update u;
@@ -404,7 +441,7 @@ static void settle(void)
 		struct operation op;
 
 		assert_true(c->made[0] <= (c->id && !c->refused));
-		if (!c->id || c->restores || !operation_find(store, c->id, &op))
+		if (!c->id || c->restores || c->duty || !operation_find(store, c->id, &op))
 			continue;
 		assert_int_equal(c->made[0], op.r.stored);
 		for (uint32_t i = 1; i < STEPS; i++) {
@@ -586,6 +623,33 @@ static void test_entries_are_limited(void **state)
 	assert_true(operation_find(store, 2, &op));
 }
 
+static void test_duties_displace_and_delay_nothing(void **state)
+{
+	struct command *first, *last, *c;
+	uint32_t entries = 0;
+
+	begin(1);
+	for (uint32_t i = 0; i < OPERATIONS_ACTIVE_MAX; i++)
+		duty(i % NODES, 200);
+	run(100);
+	c = apply(0);
+	run(30);
+	assert_int_equal(entry_of(c).r.state, WIRE_OPERATION_STATE_DONE);
+	first = commands;
+	cancel(first->id);
+	run(10);
+	assert_int_equal(entry_of(first).r.state, WIRE_OPERATION_STATE_CANCELLED);
+	for (uint32_t i = 0; i <= OPERATIONS_KEPT_MAX; i++) {
+		settle();
+		last = duty(i % NODES, 10);
+	}
+	settle();
+	assert_int_equal(entry_of(last).r.state, WIRE_OPERATION_STATE_DONE);
+	operation_for_each(op, store)
+		entries++;
+	assert_int_equal(entries, OPERATIONS_DUTIES_MAX + 1);
+}
+
 enum interruption {
 	KILL_JOB,
 	KILL_XOSD,
@@ -697,7 +761,7 @@ static void inject_fault(void)
 {
 	struct node *n = &nodes[below(NODES)];
 	struct job *j = n->jobs[below(2)];
-	uint32_t fault = below(24);
+	uint32_t fault = below(25);
 
 	store_full = fault == 0 || (store_full && below(2));
 	if (fault < 4)
@@ -716,7 +780,9 @@ static void inject_fault(void)
 		run(below(200));
 	else if (fault == 15)
 		stranger_creates();
-	else if (fault > 15)
+	else if (fault == 16)
+		duty(below(NODES), below(100));
+	else if (fault > 16)
 		inject_machine_fault(n);
 }
 
@@ -756,6 +822,7 @@ int main(void)
 		cmocka_unit_test(test_no_step_begins_after_a_cancellation),
 		cmocka_unit_test(test_job_that_always_dies_is_given_up),
 		cmocka_unit_test(test_entries_are_limited),
+		cmocka_unit_test(test_duties_displace_and_delay_nothing),
 		cmocka_unit_test(test_interrupted_restore_is_finished_or_undone),
 		cmocka_unit_test(test_restore_is_left_to_a_machine_with_vnoded),
 		cmocka_unit_test(test_restore_that_always_dies_is_given_up),
