@@ -65,4 +65,9 @@ is "$(state)" "v2 live wednesday" "and the program runs with the data that it ha
 holds "the program is restored with its definition" vnode restore shop shop.backup replace definition
 is "$(state)" "v1 sandbox monday" "which is that of the backup"
 
+echo v3 >tree/version
+image_make 3 tree --config.cmd={sleep,9999} --config.stopsignal SIGKILL --config.volume /srv
+holds "a restore from a pipe takes an image of the caller" vnode restore shop - replace image ./images:3 < <(cat shop.backup)
+is "$(state)" "v3 sandbox monday" "which the worker installs"
+
 done_testing

@@ -706,6 +706,22 @@ static void test_interrupted_restore_is_finished_or_undone(void **state)
 	assert_true(kept);
 }
 
+static void test_earlier_attempt_is_fenced(void **state)
+{
+	struct command *c;
+
+	begin(1);
+	c = restore(0, true, false);
+	run_until_deleted();
+	nodes[0].isolated = true;
+	for (uint32_t i = 0; entry_of(c).r.attempts == 1; i++, run_nodes(1))
+		assert_true(i < 2000);
+	nodes[0].isolated = false;
+	settle();
+	assert_true(jobs->restore.lost);
+	assert_int_equal(holder, 1);
+}
+
 static void test_restore_is_left_to_a_machine_with_vnoded(void **state)
 {
 	struct command *c;
@@ -824,6 +840,7 @@ int main(void)
 		cmocka_unit_test(test_entries_are_limited),
 		cmocka_unit_test(test_duties_displace_and_delay_nothing),
 		cmocka_unit_test(test_interrupted_restore_is_finished_or_undone),
+		cmocka_unit_test(test_earlier_attempt_is_fenced),
 		cmocka_unit_test(test_restore_is_left_to_a_machine_with_vnoded),
 		cmocka_unit_test(test_restore_that_always_dies_is_given_up),
 		cmocka_unit_test(test_random_faults),
