@@ -104,6 +104,14 @@ wait_until 60 grid start 0
 ends failed 2 "an xosd that restarts undoes its restore"
 is "$(counter 0 operations_adopted)" 1 "and counts that"
 
+signal_majority() { cat "$g"/[12]/{,vnoded.}pid | xargs kill "-$1"; }
+hold sum deleting
+signal_majority STOP
+kill -CONT "$job"
+wait_until 120 grep Error out
+signal_majority CONT
+ends failed 2 "a restore that loses the majority is undone when that returns"
+
 hold app created
 grid kill 0
 kill -KILL "$job"
