@@ -379,8 +379,8 @@ attribute-sets:
   - name: roster-query
     doc: The detail of a ring-describe.
     attributes:
-      - { name: sender, type: nest, nested-attributes: roster-entry, doc: "The sender; absent for a client." }
-      - { name: owner, type: flag, doc: "The sender owns an arc." }
+      - { name: sender, type: nest, nested-attributes: roster-entry, doc: "The sender, if it has left or is joining." }
+      - { name: owner, unused-since: 0.4.0 }
       - { name: absent, type: nest, nested-attributes: roster-entry, multi-attr: true, max-count: 4, doc: "Members that are down, or were just retired." }
       - { name: services, type: flag, doc: "Asks for the services of the machine's other agents." }
       - { name: desired, type: u64, doc: "The sender's version of the desired state." }

@@ -28,7 +28,7 @@ static uint32_t running_peers(void *ctx, struct env_peer *out)
 	for (uint32_t i = 0; x->redis_clients && i < x->requests->roster->n; i++) {
 		const struct roster_member *m = x->requests->roster->members[i];
 
-		if (m->state >= ROSTER_DOWN || xos_id_eq(&m->ring.id, node_id(x->node)))
+		if (m->state >= PRESENCE_DOWN || xos_id_eq(&m->ring.id, node_id(x->node)))
 			continue;
 		if (out)
 			out[n] = (struct env_peer){ .id = m->ring.id, .addr = m->ring.addr };

@@ -376,7 +376,7 @@ static bool next_member(void *ctx, uint32_t *pos, struct env_peer *out)
 		const struct member_record *r = members_record_at(ring, (*pos)++);
 
 		*out = r->peer;
-		if (r->standing != STANDING_RETIRED &&
+		if (r->presence != PRESENCE_RETIRED &&
 		    (!r->missing_s || now_s < r->missing_s + HOLDER_REPLACED_S))
 			return true;
 	}

@@ -47,7 +47,7 @@ static void fail(struct claim_query *c, int status, const char *text)
 
 static uint32_t members(const struct claim_query *c)
 {
-	return c->all->roster->n - roster_count(c->all->roster, ROSTER_RETIRED);
+	return c->all->roster->n - roster_count(c->all->roster, PRESENCE_RETIRED);
 }
 
 /* A complete result omits failed machines once the routing tables have evicted them. */
@@ -179,7 +179,7 @@ static bool can_defer(const struct query *q)
 /* Conditions may keep a query from some machines; only the roster then knows of failed ones. */
 static bool some_failed(const struct claim_query *c)
 {
-	return c->op->missing || roster_count(c->all->roster, ROSTER_UP) < members(c);
+	return c->op->missing || roster_count(c->all->roster, PRESENCE_UP) < members(c);
 }
 
 static void conclude(struct claim_query *c)

@@ -76,7 +76,7 @@ static void members_walked(struct roster_walk *walk)
 	const struct roster *roster = r->req.all->roster;
 
 	for (uint32_t i = 0; i < roster->n; i++) {
-		if (roster->members[i]->state != ROSTER_RETIRED)
+		if (roster->members[i]->state != PRESENCE_RETIRED)
 			request_say_node(&r->req, &roster->members[i]->ring, roster->members[i]);
 	}
 	if (roster->n)

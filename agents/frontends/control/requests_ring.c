@@ -87,7 +87,7 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 	uint32_t known, up = walk->count ? walk->count : 1;
 
 	node_view(all->node, &view);
-	known = all->roster->n - roster_count(all->roster, ROSTER_RETIRED);
+	known = all->roster->n - roster_count(all->roster, PRESENCE_RETIRED);
 	state = state_names[view.state];
 	if (view.state == RING_OWNER && !view.complete)
 		state = "waiting for machines";
@@ -135,8 +135,8 @@ struct wire_ctl_ring_node requests_ring_node(const struct requests *all,
 					     const struct roster_member *listed)
 {
 	const struct ring_member *names = listed ? &listed->ring : m;
-	bool joining = listed && listed->state == ROSTER_JOINING;
-	bool suspect = joining || (listed && listed->state == ROSTER_SUSPECT);
+	bool joining = listed && listed->state == PRESENCE_JOINING;
+	bool suspect = joining || (listed && listed->state == PRESENCE_SUSPECT);
 
 	if (m->reachable)
 		names = m;

@@ -115,13 +115,13 @@ static bool is_available(const struct search *s, const struct machine_report *m)
 {
 	const struct roster_member *member = member_of(s, m);
 
-	return (!member || member->state <= ROSTER_JOINING) &&
+	return (!member || member->state <= PRESENCE_JOINING) &&
 	       !machine_drained(desired_current(s->zone->desired), m->machine);
 }
 
 static bool is_healthy(const struct roster_member *member)
 {
-	return member && member->state == ROSTER_UP &&
+	return member && member->state == PRESENCE_UP &&
 	       ring_member_is_able(&member->ring, ABLE_DELETE) &&
 	       !detail_is_failing(member->ring.detail);
 }
@@ -138,7 +138,7 @@ uint32_t grid_zone_listeners(struct grid_zone *zone, const char *port, bool fail
 		struct xos_addr addr;
 
 		if (n == max || m == &zone->reports->own || !member ||
-		    !(failed ? member->state == ROSTER_DOWN : is_healthy(member)) ||
+		    !(failed ? member->state == PRESENCE_DOWN : is_healthy(member)) ||
 		    machine_drained(desired_current(zone->desired), m->machine))
 			continue;
 		/* The loopback address of another machine is of no use here. */

@@ -292,9 +292,9 @@ static void put_roster(FILE *f, struct roster *r)
 	metrics_gauge(f, "disk_size_bytes", "bytes", "Size of the data directory's file system.",
 		      (double)host.disk_size);
 	metrics_gauge(f, "grid_nodes", NULL, "Members of the grid, whether they respond or not.",
-		      r->n - roster_count(r, ROSTER_RETIRED));
+		      r->n - roster_count(r, PRESENCE_RETIRED));
 	metrics_gauge(f, "grid_nodes_up", NULL, "Members that own an arc and respond to this node.",
-		      roster_count(r, ROSTER_UP));
+		      roster_count(r, PRESENCE_UP));
 	metrics_gauge(f, "grid_under_replicated_ranges", NULL,
 		      "Key ranges that have fewer running replicas than configured.",
 		      r->ranges ? r->ranges->n : 0);
@@ -303,7 +303,7 @@ static void put_roster(FILE *f, struct roster *r)
 		const char *const labels[] = { "machine", m->machine, "address",
 					       xos_addr_format(&m->addr, addr), NULL };
 
-		if (r->members[i]->state != ROSTER_DOWN)
+		if (r->members[i]->state != PRESENCE_DOWN)
 			continue;
 		if (!any)
 			metrics_gauge_family(

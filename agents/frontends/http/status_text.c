@@ -56,7 +56,7 @@ static void json_ring(struct json_writer *w, const struct status_view *v)
 	jsonw_open(w, "ring", '{');
 	jsonw_open(w, "nodes", '[');
 	for (uint32_t i = 0; i < v->roster->n; i++) {
-		if (v->roster->members[i]->state == ROSTER_UP)
+		if (v->roster->members[i]->state == PRESENCE_UP)
 			json_member(w, v, v->roster->members[i]);
 	}
 	jsonw_close(w, ']');

@@ -108,7 +108,7 @@ static const struct roster_member *member_from(const struct quorum_probe *q, uin
 		uint64_t d = roster_hash(&m->ring.id) - self;
 
 		/* The arcs of absent members are out of date, or unknown. */
-		if (m->state == ROSTER_UP && d >= least && (!found || d < *distance)) {
+		if (m->state == PRESENCE_UP && d >= least && (!found || d < *distance)) {
 			found = m;
 			*distance = d;
 		}

@@ -134,7 +134,7 @@ static int writes_start(struct service_probes *s)
 
 static bool is_alone(const struct service_probes *s)
 {
-	return s->all->roster->n - roster_count(s->all->roster, ROSTER_RETIRED) < 2;
+	return s->all->roster->n - roster_count(s->all->roster, PRESENCE_RETIRED) < 2;
 }
 
 static void machine_found(struct select_op *op, const struct found *f)

@@ -274,7 +274,7 @@ static void unmark(struct departure *d, const struct desired_entry *mark)
 	for (uint32_t i = 0; i < d->roster->n; i++) {
 		const struct roster_member *m = d->roster->members[i];
 
-		if (m->state < ROSTER_DOWN && retirement_names(mark, &m->ring.id))
+		if (m->state < PRESENCE_DOWN && retirement_names(mark, &m->ring.id))
 			return;
 	}
 	if (!d->writing && desired_fresh(copy_of(d)))

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What nodes exchange during a walk. The query introduces its sender and lists members that it
- * misses. The response has the node's own health, the members that it misses, and those of the
- * query that it knows to be retired.
+ * What nodes exchange during a walk. The response has the node's own health. Both directions also carry
+ * a few records of absent and retired members, because these may have no entry that gossip could spread.
  */
 #include "roster_priv.h"
 
@@ -22,85 +21,49 @@
 #define PROBLEMS_MAX	  (FIRST_PROBLEMS + WIRE_ROSTER_DETAIL_MORE_PROBLEMS_COUNT_MAX)
 
 /* Successive calls list different members if not all of them fit. */
-static void list_absent(struct roster *r, enum roster_state from, struct wire_roster_entry *v,
+static void list_absent(struct roster *r, enum presence from, struct wire_roster_entry *v,
 			uint32_t *n, uint32_t max)
 {
-	for (uint32_t i = 0; i < r->n && *n < max; i++) {
-		const struct roster_member *m = r->members[r->rotation++ % r->n];
+	uint32_t known = members_known(roster_ring(r));
 
-		if (m->state >= from && m->state <= ROSTER_DOWN)
-			v[(*n)++] = roster_entry_of(m);
+	for (uint32_t i = 0; i < known && *n < max; i++) {
+		const struct member_record *m =
+			members_record_at(roster_ring(r), r->rotation++ % known);
+
+		if (m->presence >= from && m->presence <= PRESENCE_DOWN)
+			v[(*n)++] = member_record_wire(m);
 	}
+}
+
+static void list_if_retired(const struct roster *r, const struct xos_id *id,
+			    struct wire_roster_entry *v, uint32_t *n)
+{
+	const struct member_record *m = members_record(roster_ring(r), id);
+
+	if (m && m->presence == PRESENCE_RETIRED)
+		v[(*n)++] = member_record_wire(m);
 }
 
 struct bytes roster_query(struct roster *r, struct roster_walk *walk)
 {
-	const struct roster_member *retired = roster_find(r, &r->retired);
-	const struct node_config *c = r->config.node_config;
+	const struct member_record *self = members_record(roster_ring(r), node_id(r->config.node));
 	struct buf b = buf_of(walk->query, sizeof(walk->query));
 	struct wire_roster_entry absent[QUERY_ABSENT_MAX];
-	struct wire_roster_query q = { .has_sender = !c->client, .absent.v = absent };
-	struct ring_view view;
+	struct wire_roster_query q = { .services = walk->services,
+				       .desired = desired_current(r->config.hub->desired)->version,
+				       .has_desired = true,
+				       .absent.v = absent };
 
-	node_view(r->config.node, &view);
-	walk->leaving = !c->client && node_has_left(r->config.node);
-	q.services = walk->services;
-	q.desired = desired_current(r->config.hub->desired)->version;
-	q.has_desired = true;
-	q.owner = view.state == RING_OWNER;
-	q.sender = (struct wire_roster_entry){ .id = *node_id(r->config.node),
-					       .addr = c->addr,
-					       .machine = bytes_str(c->machine),
-					       .rack = bytes_str(c->rack),
-					       .class = q.owner ? view.arc.class : 0,
-					       .retired = walk->leaving };
-	if (retired && retired->state == ROSTER_RETIRED)
-		absent[q.absent.n++] = roster_entry_of(retired);
-	list_absent(r, ROSTER_SUSPECT, absent, &q.absent.n, QUERY_ABSENT_MAX);
-	return wire_set_encode(&wire_roster_query_set, &q, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
-}
-
-static void learn_retired(struct roster *r, const struct wire_roster_entry *e)
-{
-	struct roster_member *m = roster_find(r, &e->id);
-
-	if (m)
-		roster_set_state(r, m, ROSTER_RETIRED);
-	else
-		roster_add(r, e, ROSTER_RETIRED);
-}
-
-static void learn_sender(struct roster *r, const struct wire_roster_query *q)
-{
-	struct roster_member *m = roster_find(r, &q->sender.id);
-
-	if (q->sender.retired) {
-		learn_retired(r, &q->sender);
-	} else if (!m) {
-		/* A node that has never owned an arc is no member: nobody would miss it. */
-		if (q->owner)
-			roster_add(r, &q->sender, ROSTER_UP);
-	} else if (q->owner) {
-		r->urgent |= m->state != ROSTER_UP;
-	} else if (m->state != ROSTER_RETIRED && !roster_disk_hangs(r, m)) {
-		m->heard_ns = env_now(roster_env(r));
-		roster_set_state(r, m, ROSTER_JOINING);
+	walk->leaving = !r->config.node_config->client && node_has_left(r->config.node);
+	/* A node that has left may stop before its entry has spread. Only 0.4.0 reads a joining one. */
+	if (self && (walk->leaving || self->presence == PRESENCE_JOINING)) {
+		q.sender = member_record_wire(self);
+		q.sender.retired = walk->leaving;
+		q.has_sender = true;
 	}
-}
-
-/* Hearsay never overrides a response from the member itself. */
-static void learn_absent(struct roster *r, const struct wire_roster_entry *e, bool down)
-{
-	const struct roster_member *m = roster_find(r, &e->id);
-
-	if (roster_is_self(r, &e->id))
-		return;
-	if (m && m->state == ROSTER_UP)
-		r->urgent = true;
-	if (e->retired && !(m && m->seen_ns + ENV_SEC > env_now(roster_env(r))))
-		learn_retired(r, e);
-	else if (!e->retired && !m && down)
-		roster_add(r, e, ROSTER_DOWN);
+	list_if_retired(r, &r->retired, absent, &q.absent.n);
+	list_absent(r, PRESENCE_SUSPECT, absent, &q.absent.n, QUERY_ABSENT_MAX);
+	return wire_set_encode(&wire_roster_query_set, &q, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
 }
 
 static struct bytes pack_histogram(const struct histogram *h, uint8_t out[HISTOGRAM_BUCKETS * 4])
@@ -280,17 +243,15 @@ struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes
 		return encode_detail(r, list, q.services, false);
 	if (r->config.hub->sync && q.desired > desired_current(r->config.hub->desired)->version)
 		desired_sync_poke(r->config.hub->sync);
-	if (q.has_sender && xos_id_eq(&q.sender.id, &from->id))
-		learn_sender(r, &q);
+	if (q.has_sender && q.sender.retired && xos_id_eq(&q.sender.id, &from->id))
+		members_retire(roster_ring(r), &from->id);
 	while (wire_roster_entry_list_next(&q.absent, &pos, &e)) {
-		const struct roster_member *m;
-
-		learn_absent(r, &e, false);
-		m = roster_find(r, &e.id);
-		if (!e.retired && m && m->state == ROSTER_RETIRED)
-			absent[list.n++] = roster_entry_of(m);
+		if (e.retired)
+			members_learn(roster_ring(r), &e);
+		else
+			list_if_retired(r, &e.id, absent, &list.n);
 	}
-	list_absent(r, ROSTER_DOWN, absent, &list.n, DETAIL_ABSENT_MAX);
+	list_absent(r, PRESENCE_DOWN, absent, &list.n, DETAIL_ABSENT_MAX);
 	return encode_detail(r, list, q.services, true);
 }
 
@@ -305,7 +266,7 @@ void roster_learn(struct roster *r, struct bytes detail)
 		return;
 	}
 	while (wire_roster_entry_list_next(&d.absent, &pos, &e))
-		learn_absent(r, &e, true);
+		members_learn(roster_ring(r), &e);
 }
 
 bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out)

@@ -4,36 +4,19 @@
 
 #include "roster_priv.h"
 
-static bool table_has_all(const struct roster *r)
-{
-	for (uint32_t i = 0; i < r->n; i++) {
-		const struct roster_member *m = r->members[i];
-
-		if (m->state != ROSTER_RETIRED &&
-		    !members_by_id(node_ring(r->config.node), &m->ring.id))
-			return false;
-	}
-	return true;
-}
-
 void roster_level_update(struct roster *r)
 {
-	uint64_t changes = r->changes + members_counters(roster_ring(r))->updates;
-	struct level_input input = { .agents = roster_agents_level(r) };
-
-	if (r->compared != changes)
-		r->in_table = table_has_all(r);
-	r->compared = changes;
 	/* A new node learns of absent members from its first walk. */
-	input.all_listed = r->in_table && r->ranges;
-	level_input_set(node_ring(r->config.node), input);
+	level_input_set(roster_ring(r),
+			(struct level_input){ .agents = roster_agents_level(r),
+					      .all_listed = r->in_table && r->ranges });
 }
 
 static bool holds_back(const struct roster *r, const struct roster_member *m)
 {
 	const struct member *entry = members_by_id(node_ring(r->config.node), &m->ring.id);
 
-	if (m->state == ROSTER_RETIRED)
+	if (m->state == PRESENCE_RETIRED)
 		return false;
 	return (entry ? entry->level : feature_level(roster_env(r))) < FEATURE_LEVEL_MAX;
 }
@@ -56,6 +39,6 @@ void roster_level_status(const struct roster *r,
 		holders[out->level_holder.n++] =
 			(struct wire_ctl_level_holder){ .machine = bytes_str(m->ring.machine),
 							.addr = m->ring.addr,
-							.down = roster_is_absent(m) };
+							.down = presence_is_absent(m->state) };
 	}
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The members of the member table, with what walks have observed of them. */
+/* The view of the member table's records, with what walks have fetched from the members. */
 #include "roster_priv.h"
 
 #include <errno.h>
@@ -12,7 +12,7 @@
 
 #include "name.h"
 
-const char *roster_state_name(enum roster_state state)
+const char *roster_state_name(enum presence state)
 {
 	static const char *const names[] = { "up", "joining", "suspect", "down", "retired" };
 
@@ -35,7 +35,7 @@ struct roster_member *roster_find(const struct roster *r, const struct xos_id *i
 	return NULL;
 }
 
-uint32_t roster_count(const struct roster *r, enum roster_state state)
+uint32_t roster_count(const struct roster *r, enum presence state)
 {
 	uint32_t n = 0;
 
@@ -61,14 +61,6 @@ uint32_t roster_impaired(const struct roster *r, const struct ring_member **caus
 	return n;
 }
 
-/* Once such a member has been replaced it cannot join again, so it counts as down although it responds. */
-bool roster_disk_hangs(const struct roster *r, const struct roster_member *m)
-{
-	const struct member *entry = members_by_id(node_ring(r->config.node), &m->ring.id);
-
-	return entry && entry->disk.stalled;
-}
-
 static void drop_detail(struct roster_member *m)
 {
 	free((void *)m->ring.detail.data);
@@ -86,107 +78,54 @@ static void copy_detail(struct roster_member *m, struct bytes detail)
 	m->ring.detail = bytes_of(copy, detail.len);
 }
 
-/* @e is not listed yet. Return: NULL if the list is full. */
-struct roster_member *roster_add(struct roster *r, const struct wire_roster_entry *e,
-				 enum roster_state state)
+/* Return: NULL if the list is full. */
+static struct roster_member *find_or_add(struct roster *r, const struct member_record *of)
 {
-	const struct member_record *known = members_record(roster_ring(r), &e->id);
-	bool retired = known && known->standing == STANDING_RETIRED;
-	struct roster_member *m = NULL;
+	struct roster_member *m = roster_find(r, &of->peer.id);
 
-	if (r->n < ROSTER_MAX && (retired || members_record_set(roster_ring(r), e)))
-		m = calloc(1, sizeof(*m));
+	if (m)
+		return m;
+	m = r->n < ROSTER_MAX ? calloc(1, sizeof(*m)) : NULL;
 	if (!m) {
 		r->count.full++;
 		return NULL;
 	}
-	m->ring.id = e->id;
-	m->ring.addr = e->addr;
-	m->ring.arc.class = e->class;
-	if (e->machine.len)
-		memcpy(m->ring.machine, e->machine.data, e->machine.len);
-	if (e->rack.len)
-		memcpy(m->ring.rack, e->rack.data, e->rack.len);
-	m->state = retired ? ROSTER_RETIRED : state;
-	m->missing_s = e->missing;
+	m->ring.id = of->peer.id;
+	m->state = of->presence;
 	r->members[r->n++] = m;
-	r->changes++;
-	index_add(&r->by_id, &m->by_id, roster_hash(&e->id));
+	index_add(&r->by_id, &m->by_id, roster_hash(&of->peer.id));
 	return m;
 }
 
-struct wire_roster_entry roster_entry_of(const struct roster_member *m)
-{
-	return (struct wire_roster_entry){ .id = m->ring.id,
-					   .addr = m->ring.addr,
-					   .machine = bytes_str(m->ring.machine),
-					   .rack = bytes_str(m->ring.rack),
-					   .class = m->ring.arc.class,
-					   .missing = m->missing_s,
-					   .has_missing = m->missing_s != 0,
-					   .retired = m->state == ROSTER_RETIRED };
-}
-
-static void record(struct roster *r, const struct roster_member *m)
-{
-	struct wire_roster_entry e = roster_entry_of(m);
-
-	/* Only a response as an owner undoes a removal. */
-	e.retired |= m->state != ROSTER_UP && roster_standing(r, m) == STANDING_RETIRED;
-	members_record_set(roster_ring(r), &e);
-}
-
-void roster_set_state(struct roster *r, struct roster_member *m, enum roster_state state)
+static void show_state(struct roster *r, struct roster_member *m, enum presence state)
 {
 	char place[PLACE_TEXT_MAX];
 
-	if (m->state == state)
-		return;
-	if ((state >= ROSTER_DOWN || m->state >= ROSTER_DOWN) && !roster_is_self(r, &m->ring.id))
+	if (m->state != state && (state >= PRESENCE_DOWN || m->state >= PRESENCE_DOWN) &&
+	    !roster_is_self(r, &m->ring.id))
 		env_log(roster_env(r), ENV_INFO, ENV_SUB_MAIN, "%s is %s",
 			place_text(m->ring.machine, &m->ring.addr, place),
 			roster_state_name(state));
-	if (state == ROSTER_RETIRED)
-		members_retire(node_ring(r->config.node), &m->ring.id);
 	m->state = state;
-	r->changes++;
-	if (state != ROSTER_UP) {
+	/* Only a member that is up counts as a replica, or reports on its services. */
+	if (state != PRESENCE_UP) {
 		m->ring.reachable = false;
 		drop_detail(m);
 	}
-	if (state <= ROSTER_JOINING) {
-		m->missing_s = 0;
-		m->misses = 0;
-	} else if (!m->missing_s) {
-		m->missing_s = env_wall(roster_env(r)) / ENV_SEC;
-	}
-	if (state != ROSTER_SUSPECT)
-		record(r, m);
 }
 
-/* A machine that was reinstalled has a new identity at its old address. */
-static void retire_predecessors(struct roster *r, const struct roster_member *m)
+/* Keep what a walk has found. Return: false if that is no member which is up. */
+bool roster_seen(struct roster *r, const struct ring_member *ring, bool keep_detail)
 {
-	for (uint32_t i = 0; i < r->n; i++) {
-		if (r->members[i] != m && xos_addr_eq(&r->members[i]->ring.addr, &m->ring.addr))
-			roster_set_state(r, r->members[i], ROSTER_RETIRED);
-	}
-}
-
-/* A walk has reached a node, or has found it in the ring without getting a response. */
-struct roster_member *roster_seen(struct roster *r, const struct ring_member *ring,
-				  bool keep_detail)
-{
-	const struct wire_roster_entry e = { .id = ring->id,
-					     .addr = ring->addr,
-					     .class = ring->arc.class };
-	struct roster_member *m = roster_find(r, &ring->id);
+	const struct member_record *record = members_record(roster_ring(r), &ring->id);
+	struct roster_member *m;
 	struct bytes detail;
 
+	if (!ring->reachable || !record || record->presence != PRESENCE_UP)
+		return false;
+	m = find_or_add(r, record);
 	if (!m)
-		m = roster_add(r, &e, ROSTER_UP);
-	if (!m || !ring->reachable)
-		return m;
+		return true;
 	/* A full walk in flight keeps its exact figures here. */
 	if (!ring->cached || !r->walking) {
 		if (keep_detail)
@@ -196,64 +135,33 @@ struct roster_member *roster_seen(struct roster *r, const struct ring_member *ri
 		m->ring.detail = detail;
 	}
 	m->seen_ns = env_now(roster_env(r));
-	m->heard_ns = 0;
-	roster_set_state(r, m, ROSTER_UP);
-	record(r, m);
-	if (!ring->cached)
-		retire_predecessors(r, m);
-	return m;
+	m->missing_s = 0;
+	show_state(r, m, PRESENCE_UP);
+	return true;
 }
 
-static void import(struct roster *r, const struct member_record *from)
+static void show_record(struct roster *r, const struct member_record *record, uint64_t started_ns)
 {
-	const struct wire_roster_entry e = member_record_wire(from);
-	const struct member *entry = members_by_id(roster_ring(r), &e.id);
-	enum roster_state state = e.has_missing ? ROSTER_DOWN : ROSTER_UP;
-	struct roster_member *m;
+	const struct member *entry = members_by_id(roster_ring(r), &record->peer.id);
+	struct roster_member *m = find_or_add(r, record);
+	enum presence state = record->presence;
 
-	/* The next walk finds a member that runs. */
-	if (from->standing == STANDING_CONTACT || (entry && members_alive(roster_ring(r), entry)))
+	r->in_table &= entry || state == PRESENCE_RETIRED;
+	if (!m)
 		return;
-	m = roster_find(r, &e.id) ?: roster_add(r, &e, state);
-	if (m && !m->ring.machine[0]) {
-		memcpy(m->ring.machine, from->machine, RING_NAME_MAX);
-		memcpy(m->ring.rack, from->rack, RING_NAME_MAX);
-	}
-	if (m && entry && !m->ring.site[0])
+	/* Callers count on the figures of a member that is up, and this walk has none. */
+	if (state == PRESENCE_UP && m->seen_ns < started_ns)
+		state = roster_is_self(r, &m->ring.id) ? PRESENCE_JOINING : PRESENCE_SUSPECT;
+	m->missing_s = record->missing_s;
+	show_state(r, m, state);
+	if (m->ring.reachable)
+		return;
+	m->ring.addr = record->peer.addr;
+	m->ring.arc.class = record->class;
+	memcpy(m->ring.machine, record->machine, RING_NAME_MAX);
+	memcpy(m->ring.rack, record->rack, RING_NAME_MAX);
+	if (entry)
 		snprintf(m->ring.site, RING_NAME_MAX, "%s", member_name(entry, MEMBER_SITE));
-	/* The table may have lacked the entry when the member was removed. */
-	if (e.retired && entry && entry->state == MEMBER_DOWN)
-		members_retire(roster_ring(r), &e.id);
-}
-
-/* Follow the records of the member table. */
-void roster_import(struct roster *r)
-{
-	const struct member_record *from;
-
-	for (uint32_t i = r->n; i--;) {
-		if (roster_standing(r, r->members[i]) != STANDING_CONTACT)
-			continue;
-		drop_detail(r->members[i]);
-		index_del(&r->by_id, &r->members[i]->by_id);
-		free(r->members[i]);
-		r->members[i] = r->members[--r->n];
-		r->changes++;
-	}
-	for (uint32_t i = 0; (from = members_record_at(roster_ring(r), i)); i++)
-		import(r, from);
-}
-
-/* A walk that started at @started_ns has ended without a response from @m. */
-void roster_missed(struct roster *r, struct roster_member *m, uint64_t started_ns)
-{
-	if (m->state >= ROSTER_DOWN)
-		return;
-	if (!m->misses++)
-		m->first_miss_ns = started_ns;
-	roster_set_state(r, m,
-			 started_ns >= m->first_miss_ns + ROSTER_DOWN_NS ? ROSTER_DOWN :
-									   ROSTER_SUSPECT);
 }
 
 static int by_position(const void *a, const void *b)
@@ -267,22 +175,29 @@ static int by_position(const void *a, const void *b)
 	return order ? order : memcmp(&x->id, &y->id, sizeof(x->id));
 }
 
-void roster_sort(struct roster *r)
+/* Renew the view after a walk that began at @started_ns, or without one if that is 0. */
+void roster_refresh(struct roster *r, uint64_t started_ns)
 {
-	qsort(r->members, r->n, sizeof(struct roster_member *), by_position);
-}
+	const struct member_record *record;
 
-void roster_check(const struct roster *r)
-{
-	xassert(r->n <= ROSTER_MAX && r->n == r->by_id.n);
-	for (uint32_t i = 0; i < r->n; i++) {
-		const struct roster_member *m = r->members[i];
+	for (uint32_t i = r->n; i--;) {
+		struct roster_member *m = r->members[i];
 
-		/* Only a member that is up counts as a replica, or reports on its services. */
-		xassert(m->state == ROSTER_UP || (!m->ring.reachable && !m->ring.detail.len));
-		xassert(m->state != ROSTER_SUSPECT || m->misses);
-		xassert(m->state > ROSTER_JOINING || !m->misses);
+		record = members_record(roster_ring(r), &m->ring.id);
+		if (record && record->presence != PRESENCE_CONTACT)
+			continue;
+		drop_detail(m);
+		index_del(&r->by_id, &m->by_id);
+		free(m);
+		r->members[i] = r->members[--r->n];
 	}
+	r->in_table = true;
+	for (uint32_t i = 0; (record = members_record_at(roster_ring(r), i)); i++) {
+		if (record->presence != PRESENCE_CONTACT)
+			show_record(r, record, started_ns);
+	}
+	qsort(r->members, r->n, sizeof(struct roster_member *), by_position);
+	xassert(r->n == r->by_id.n);
 }
 
 int roster_remove(struct roster *r, const char *name)
@@ -293,10 +208,10 @@ int roster_remove(struct roster *r, const char *name)
 	for (uint32_t i = 0; i < r->n; i++) {
 		struct roster_member *m = r->members[i];
 
-		if (m->state == ROSTER_RETIRED ||
+		if (m->state == PRESENCE_RETIRED ||
 		    !member_has_name(m->ring.machine, &m->ring.id, &m->ring.addr, name))
 			continue;
-		if (!roster_is_absent(m))
+		if (!presence_is_absent(m->state))
 			err = -EBUSY;
 		else if (found)
 			return -ENOTUNIQ;
@@ -305,7 +220,8 @@ int roster_remove(struct roster *r, const char *name)
 	}
 	if (!found)
 		return err;
-	roster_set_state(r, found, ROSTER_RETIRED);
+	members_retire(roster_ring(r), &found->ring.id);
+	show_state(r, found, PRESENCE_RETIRED);
 	r->retired = found->ring.id;
 	members_save(roster_ring(r), true);
 	return 0;

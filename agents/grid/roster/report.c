@@ -13,6 +13,8 @@
 
 /* Absent members that the problem names; the rest are counted. */
 #define NAMED_MAX    3
+/* A member that is suspect for less than this may be starting. */
+#define SUSPECT_QUIET_NS ENV_SEC
 /* A transfer leaves a gap between two arcs for a moment. */
 #define RANGES_NS    (2 * ENV_SEC)
 /* Joining normally takes less than this. */
@@ -27,20 +29,28 @@ static uint64_t rebuild_wait_s(const struct roster *r, uint64_t missing_s)
 	uint64_t now_s = env_wall(roster_env(r)) / ENV_SEC;
 
 	if (!worst || worst->up < quorum_majority(replicas) ||
-	    roster_count(r, ROSTER_UP) < replicas || missing_s + r->rebuild_s <= now_s)
+	    roster_count(r, PRESENCE_UP) < replicas || missing_s + r->rebuild_s <= now_s)
 		return 0;
 	return missing_s + r->rebuild_s - now_s;
 }
 
-/* Walks also miss a node that has just given up its arc, as in a leave. Its monitor does not. */
+/* One unanswered query may be this node's fault. The verdict of the member's monitor confirms it. */
 static bool has_failed(const struct roster *r, const struct roster_member *m)
 {
-	const struct member *entry;
+	const struct member_record *record = members_record(roster_ring(r), &m->ring.id);
+	const struct member *entry = members_by_id(roster_ring(r), &m->ring.id);
 
-	if (m->state != ROSTER_SUSPECT || m->misses < 2)
-		return m->state == ROSTER_DOWN;
-	entry = members_by_id(node_ring(r->config.node), &m->ring.id);
-	return !entry || entry->state == MEMBER_DOWN;
+	if (record->presence != PRESENCE_SUSPECT)
+		return m->state == PRESENCE_DOWN;
+	return env_now(roster_env(r)) - record->suspect_ns >= SUSPECT_QUIET_NS &&
+	       (!entry || entry->state == MEMBER_DOWN);
+}
+
+static bool disk_hangs(const struct roster *r, const struct roster_member *m)
+{
+	const struct member *entry = members_by_id(roster_ring(r), &m->ring.id);
+
+	return entry && entry->disk.stalled;
 }
 
 /* @down: one of the @n absent members that is more than suspect, or NULL. */
@@ -56,7 +66,7 @@ static void advise(const struct roster *r, const char *text, uint32_t n,
 		snprintf(
 			advice, sizeof(advice),
 			" and here. If the majority is lost for good, see \"xosctl recover help\"");
-	} else if (!roster_count(r, ROSTER_UP)) {
+	} else if (!roster_count(r, PRESENCE_UP)) {
 		/* A client that reaches no member is more likely to be cut off itself. */
 		snprintf(advice, sizeof(advice), " and here");
 	} else if (down) {
@@ -92,7 +102,7 @@ static void report_absent(const struct roster *r)
 
 		if (!has_failed(r, m))
 			continue;
-		if (!down && m->state == ROSTER_DOWN)
+		if (!down && m->state == PRESENCE_DOWN)
 			down = m;
 		missing_s = max_u64(missing_s, m->missing_s);
 		if (n++ < NAMED_MAX && len < sizeof(text))
@@ -100,7 +110,7 @@ static void report_absent(const struct roster *r)
 						len ? ", " : "",
 						place_text(m->ring.machine, &m->ring.addr, place),
 						roster_state_name(m->state),
-						roster_disk_hangs(r, m) ? " (its disk hangs)" : "");
+						disk_hangs(r, m) ? " (its disk hangs)" : "");
 	}
 	if (!n) {
 		health_unset(roster_health(r), HEALTH_node_down, "all members of the grid respond");
@@ -119,12 +129,12 @@ static const char *consequence(const struct roster *r, uint8_t up, uint8_t repli
 	if (up < quorum_majority(replicas))
 		return ", so they are unavailable until a majority is back; start the missing nodes, "
 		       "or see \"xosctl recover help\" if they are lost";
-	if (roster_count(r, ROSTER_UP) < replicas)
+	if (roster_count(r, PRESENCE_UP) < replicas)
 		return "; start the missing nodes or add machines";
 	if (space.known && space.capacity[space.limit->class] < class_space_needed(&space))
 		return ", and the remaining disks are too small for a rebuild; start the missing nodes, "
 		       "add machines or delete keys";
-	if (!roster_count(r, ROSTER_DOWN))
+	if (!roster_count(r, PRESENCE_DOWN))
 		return "; \"xosctl ring show\" shows whether a node is taking them over";
 	return "; start the missing nodes or remove them, unless another node is already taking "
 	       "them over (\"xosctl ring show\")";

@@ -21,7 +21,7 @@
 
 static uint64_t gap_ns(const struct roster *r)
 {
-	uint64_t n = r->n - roster_count(r, ROSTER_RETIRED);
+	uint64_t n = r->n - roster_count(r, PRESENCE_RETIRED);
 
 	return n * GAP_EACH_NS > GAP_MIN_NS ? n * GAP_EACH_NS : GAP_MIN_NS;
 }
@@ -53,44 +53,13 @@ static void arc_found(struct roster_walk *walk, const struct ring_member *found)
 static void member_found(struct ring_walk *ring, const struct ring_member *found)
 {
 	struct roster_walk *walk = ring->ctx;
-	struct roster_member *m = roster_seen(walk->roster, found, walk->services);
 
-	if (!found->reachable) {
-		/* It has ignored several queries, which weighs as much as a walk that missed it. */
-		if (m && m->seen_ns < walk->started_ns)
-			roster_missed(walk->roster, m, walk->started_ns);
+	if (!roster_seen(walk->roster, found, walk->services))
 		return;
-	}
 	arc_found(walk, found);
 	roster_failures_add(walk->roster, &walk->failures, found);
 	if (found->detail.len && !roster_is_self(walk->roster, &found->id))
 		roster_learn(walk->roster, found->detail);
-}
-
-static void note_missing(struct roster *r, const struct roster_walk *walk)
-{
-	/* A node without an arc walks after each gap; it is joining while its queries arrive. */
-	uint64_t grace_ns = 3 * gap_ns(r);
-	const struct ring *ring = node_ring(r->config.node);
-
-	for (uint32_t i = 0; i < r->n; i++) {
-		struct roster_member *m = r->members[i];
-		const struct member *entry = members_by_id(ring, &m->ring.id);
-
-		if (m->seen_ns >= walk->started_ns ||
-		    (m->heard_ns && m->heard_ns + grace_ns > walk->started_ns))
-			continue;
-		if (roster_is_self(r, &m->ring.id))
-			roster_set_state(r, m, walk->leaving ? ROSTER_RETIRED : ROSTER_JOINING);
-		else if (roster_standing(r, m) == STANDING_RETIRED ||
-			 (entry && entry->state == MEMBER_RETIRED))
-			roster_set_state(r, m, ROSTER_RETIRED);
-		else if (entry && entry->state == MEMBER_JOINING && members_alive(ring, entry) &&
-			 m->state != ROSTER_RETIRED && !roster_disk_hangs(r, m))
-			roster_set_state(r, m, ROSTER_JOINING);
-		else
-			roster_missed(r, m, walk->started_ns);
-	}
 }
 
 /* At the end of a transfer, a range has no owner or no lease for a few round trips. */
@@ -99,9 +68,9 @@ static bool met_transfer(const struct roster *r)
 	bool unserved = r->ranges && r->ranges->n && !r->impaired;
 
 	for (uint32_t i = 0; i < r->n; i++) {
-		if (roster_is_absent(r->members[i]))
+		if (presence_is_absent(r->members[i]->state))
 			return false;
-		unserved |= r->members[i]->state == ROSTER_UP && !r->members[i]->ring.leased;
+		unserved |= r->members[i]->state == PRESENCE_UP && !r->members[i]->ring.leased;
 	}
 	return unserved && ring_complete(node_ring(r->config.node));
 }
@@ -163,15 +132,12 @@ static void walked(struct ring_walk *ring)
 	}
 	r->walked_ns = env_now(roster_env(r));
 	r->farewell = walk->leaving && ring->count;
-	roster_import(r);
-	note_missing(r, walk);
-	roster_sort(r);
+	roster_refresh(r, walk->started_ns);
 	free(r->ranges);
 	r->ranges = NULL;
 	if (ring->count)
 		ranges_adopt(r, walk);
 	ranges_free(walk);
-	roster_check(r);
 	roster_report_grid(r, ring);
 	roster_failures_report(r, &walk->failures);
 	if (r->walked_ns < walk->repeat_until_ns && met_transfer(r))
@@ -223,12 +189,12 @@ static bool walk_is_due(struct roster *r, const struct ring_view *view)
 	const struct roster_member *self = roster_find(r, node_id(r->config.node));
 	const struct ring *ring = node_ring(r->config.node);
 	uint64_t events = ring_counters(ring)->failures + ring_changes(ring) + view->state +
-			  members_counters(ring)->updates;
+			  members_counters(ring)->updates + members_changes(ring);
 	uint64_t idle_ns = env_now(roster_env(r)) - r->walked_ns, gap = gap_ns(r);
-	bool unsettled = roster_count(r, ROSTER_SUSPECT) || roster_count(r, ROSTER_JOINING) ||
+	bool unsettled = roster_count(r, PRESENCE_SUSPECT) || roster_count(r, PRESENCE_JOINING) ||
 			 r->ranges_ns;
 
-	/* The walk introduces a new member to the others, or takes its leave: no gap applies. */
+	/* The first walk of a new member and the last one of a leaving member wait for no gap. */
 	if ((view->state == RING_OWNER && !self && !r->count.full) ||
 	    (!r->config.node_config->client && node_has_left(r->config.node) && !r->farewell))
 		return true;
@@ -265,7 +231,7 @@ struct roster *roster_create(const struct roster_config *config)
 	r->walk.survey = true;
 	r->started_ns = env_now(roster_env(r));
 	r->timer = (struct env_timer){ .fire = poll_node, .ctx = r };
-	roster_import(r);
+	roster_refresh(r, 0);
 	ring_detail_set(node_ring(config->node), roster_respond, r);
 	return r;
 }

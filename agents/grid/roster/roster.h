@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The roster: the members of the grid as an administrator counts them, including those that are
- * down. The ring drops a failed node within seconds; the roster keeps it until it returns, is
- * replaced at its address, or is removed.
+ * The roster: the members of the grid as an administrator counts them, with their latest reports.
  *
- * The list is that of the member table's records, so it needs no quorum. The roster adds what walks
- * and surveys observe. They also spread the records of members whose entries are no longer gossiped.
+ * It is a view of the member table's records, renewed at the end of each walk or survey. The table
+ * decides who is a member and whether it is up. The roster adds what the members say about themselves.
  */
 #ifndef _XOS_ROSTER_H
 #define _XOS_ROSTER_H
@@ -16,49 +14,32 @@
 #include <common/wire/generated/overlay.h>
 #include <grid/host/host.h>
 #include <node/node.h>
+#include <overlay/ring/members/records.h>
 
 #include "failures.h"
 #include "ranges.h"
 
 /* Members that are listed, including retired ones. */
 #define ROSTER_MAX	  4096
-/* A member that does not respond is suspect at first, and down after this time. */
-#define ROSTER_DOWN_NS	  (4 * ENV_SEC)
 /* Encoded size of a roster-detail. */
 #define ROSTER_DETAIL_MAX WIRE_RING_DESCRIBE_ANSWER_DETAIL_LEN_MAX
 /* vnoded and handoffd. */
 #define ROSTER_AGENTS	  2
 
 /**
- * enum roster_state - how a member is
- * @ROSTER_UP: it owns an arc and responded to the last walk
- * @ROSTER_JOINING: it runs, but owns no arc
- * @ROSTER_SUSPECT: it did not respond to the last walk
- * @ROSTER_DOWN: it has not responded for ROSTER_DOWN_NS
- * @ROSTER_RETIRED: it has left or was removed; kept only to inform other nodes
- */
-enum roster_state { ROSTER_UP, ROSTER_JOINING, ROSTER_SUSPECT, ROSTER_DOWN, ROSTER_RETIRED };
-
-/**
  * struct roster_member - one member
  * @by_id: in &roster.by_id
  * @ring: what it last said about itself; @ring.detail is its roster-detail, on the heap
- * @state: how it is
- * @missing_s: when it stopped responding, in seconds since 1970; 0 while it responds
- * @seen_ns: its last response to a walk
- * @heard_ns: its last query as a node without an arc
- * @first_miss_ns: start of the first walk that missed it since it was seen
- * @misses: walks that missed it since then
+ * @state: from its record; at best suspect if the last walk did not reach it
+ * @missing_s: from its record
+ * @seen_ns: when a walk last reached it
  */
 struct roster_member {
 	struct index_node by_id;
 	struct ring_member ring;
-	enum roster_state state;
+	enum presence state;
 	uint64_t missing_s;
 	uint64_t seen_ns;
-	uint64_t heard_ns;
-	uint64_t first_miss_ns;
-	uint32_t misses;
 };
 
 /**
@@ -146,8 +127,6 @@ struct roster_walk {
  * @unplaced_ns: since when a vip has had no members; 0 if all have some
  * @missing_ns: since when all walks have missed a deployed virtual node; 0 if the last did not
  * @events: sum of the node's event counters at the last periodic walk
- * @changes: members that were added, removed or changed their state
- * @compared: sum of @changes and the member table's updates when @in_table was computed
  * @in_table: the member table has every member that is not retired
  * @urgent: the next periodic walk should start as soon as it may
  * @farewell: other nodes have been informed that this one has left
@@ -178,8 +157,6 @@ struct roster {
 	uint64_t unplaced_ns;
 	uint64_t missing_ns;
 	uint64_t events;
-	uint64_t changes;
-	uint64_t compared;
 	bool in_table;
 	bool urgent;
 	bool farewell;
@@ -207,19 +184,16 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk);
 /* Cancel a walk; harmless if it has ended. */
 void roster_walk_cancel(struct roster_walk *walk);
 
-/* Assert the invariants. */
-void roster_check(const struct roster *r);
-
 uint64_t roster_hash(const struct xos_id *id);
 
 /* The member with this identity, or NULL. */
 struct roster_member *roster_find(const struct roster *r, const struct xos_id *id);
 
 /* The number of members in a state. */
-uint32_t roster_count(const struct roster *r, enum roster_state state);
+uint32_t roster_count(const struct roster *r, enum presence state);
 
 /* "up", "joining", "suspect", "down" or "retired". */
-const char *roster_state_name(enum roster_state state);
+const char *roster_state_name(enum presence state);
 
 /* Decode what a member said about its health. False if it has not responded. */
 bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out);

@@ -7,7 +7,6 @@
 
 #include <overlay/ring/members/ability.h>
 #include <overlay/ring/members/level.h>
-#include <overlay/ring/members/records.h>
 
 #include "roster.h"
 
@@ -26,24 +25,9 @@ static inline struct ring *roster_ring(const struct roster *r)
 	return node_ring(r->config.node);
 }
 
-static inline enum member_standing roster_standing(const struct roster *r,
-						   const struct roster_member *m)
-{
-	const struct member_record *record = members_record(roster_ring(r), &m->ring.id);
-
-	return record ? record->standing : STANDING_CONTACT;
-}
-
-bool roster_disk_hangs(const struct roster *r, const struct roster_member *m);
-
 static inline bool roster_is_self(const struct roster *r, const struct xos_id *id)
 {
 	return xos_id_eq(id, node_id(r->config.node));
-}
-
-static inline bool roster_is_absent(const struct roster_member *m)
-{
-	return m->state == ROSTER_SUSPECT || m->state == ROSTER_DOWN;
 }
 
 static inline uint16_t roster_vnode_bit(struct bytes name)
@@ -52,18 +36,11 @@ static inline uint16_t roster_vnode_bit(struct bytes name)
 }
 
 /* members.c */
-struct roster_member *roster_add(struct roster *r, const struct wire_roster_entry *e,
-				 enum roster_state state);
-struct wire_roster_entry roster_entry_of(const struct roster_member *m);
-void roster_set_state(struct roster *r, struct roster_member *m, enum roster_state state);
-struct roster_member *roster_seen(struct roster *r, const struct ring_member *ring,
-				  bool keep_detail);
-void roster_missed(struct roster *r, struct roster_member *m, uint64_t started_ns);
+bool roster_seen(struct roster *r, const struct ring_member *ring, bool keep_detail);
+void roster_refresh(struct roster *r, uint64_t started_ns);
 uint32_t roster_impaired(const struct roster *r, const struct ring_member **cause);
-void roster_sort(struct roster *r);
 
 /* exchange.c */
-void roster_import(struct roster *r);
 void roster_publish(struct roster *r);
 struct bytes roster_query(struct roster *r, struct roster_walk *walk);
 struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes query);

@@ -159,19 +159,19 @@ static void follow_roster(struct settings_reports *r)
 	for (uint32_t i = 0; i < r->roster->n; i++) {
 		const struct ring_member *member = &r->roster->members[i]->ring;
 
-		if (r->roster->members[i]->state != ROSTER_RETIRED &&
+		if (r->roster->members[i]->state != PRESENCE_RETIRED &&
 		    !roster_is_self(r->roster, &member->id))
 			find_or_add(r, &(struct env_peer){ member->id, member->addr },
 				    bytes_str(member->machine));
 	}
 	cds_list_for_each_entry_safe(m, next, &r->machines, node) {
 		const struct roster_member *member = roster_find(r->roster, &m->peer.id);
-		bool down = member && member->state == ROSTER_DOWN;
+		bool down = member && member->state == PRESENCE_DOWN;
 
 		if (m->down && !down && !table_will_update(r, m))
 			m->asked_ns = m->silent_ns = m->listed_ns = 0;
 		m->down = down;
-		if (m != &r->own && (member ? member->state == ROSTER_RETIRED : is_silent(r, m)))
+		if (m != &r->own && (member ? member->state == PRESENCE_RETIRED : is_silent(r, m)))
 			drop(r, m);
 	}
 }

@@ -61,7 +61,7 @@ static const struct ring_member *arc_from(struct roster_member *const *members, 
 	for (; *at < n; ++*at) {
 		const struct ring_member *m = &members[*at]->ring;
 
-		if (members[*at]->state == ROSTER_UP && ring_member_is_able(m, ABLE_WRITE) &&
+		if (members[*at]->state == PRESENCE_UP && ring_member_is_able(m, ABLE_WRITE) &&
 		    m->arc.class == class &&
 		    (m->arc.open || bytes_cmp(key, ring_key_bytes(&m->arc.end)) < 0))
 			return m;
@@ -116,7 +116,7 @@ struct wire_ctl_tolerance tolerance_planned(struct roster_member *const *members
 	for (uint32_t i = 0; i < n; i++) {
 		const struct ring_member *m = &members[i]->ring;
 
-		if (members[i]->state == ROSTER_RETIRED)
+		if (members[i]->state == PRESENCE_RETIRED)
 			continue;
 		plan.v[plan.n] = planned_node_of(&m->id, m->site, m->rack, m->machine);
 		plan.v[plan.n].capacity = m->disk.capacity;

@@ -2,7 +2,8 @@
 /* The member table, and the walks and surveys that use it. */
 #include <common/tests/node_rig.h>
 
-#include <overlay/ring/members/members.h>
+#include <common/wire/generated/overlay.h>
+#include <overlay/ring/members/records.h>
 
 #define NODES 6
 #define LAST  (NODES - 1)
@@ -31,8 +32,25 @@ static int teardown(void **state)
 	return 0;
 }
 
+static enum presence presence_at(uint32_t at, uint32_t member)
+{
+	return members_record(ring_of(at), &ids[member])->presence;
+}
+
+static void assert_all_see(uint32_t member, enum presence presence)
+{
+	for (uint32_t i = 0; i < NODES; i++) {
+		if (g->peer[i].node)
+			assert_int_equal(presence_at(i, member), presence);
+	}
+}
+
 static void assert_all_know(uint32_t member, enum member_state state)
 {
+	static const enum presence presence[] = { PRESENCE_UP, PRESENCE_JOINING, PRESENCE_DOWN,
+						  PRESENCE_RETIRED };
+
+	assert_all_see(member, presence[state]);
 	for (uint32_t i = 0; i < NODES; i++) {
 		if (!g->peer[i].node)
 			continue;
@@ -89,6 +107,39 @@ static void test_whole_grid_restarts(void **state)
 	}
 }
 
+static void restart_all_but_last(void)
+{
+	for (uint32_t i = 0; i < NODES; i++)
+		crash(g, i, 0);
+	for (uint32_t i = 0; i < LAST; i++)
+		boot(g, i);
+}
+
+static void test_member_without_entry_is_down(void **state)
+{
+	restart_all_but_last();
+	run(g, 7 * ENV_SEC);
+	assert_null(members_by_id(ring_of(0), &ids[LAST]));
+	assert_all_see(LAST, PRESENCE_DOWN);
+	for (uint32_t i = 0; i < LAST; i++)
+		assert_all_know(i, MEMBER_OWNER);
+	boot(g, LAST);
+	run(g, 10 * ENV_SEC);
+	assert_all_know(LAST, MEMBER_OWNER);
+}
+
+static void test_short_silence_is_only_suspect(void **state)
+{
+	crash(g, LAST, 0);
+	while (presence_at(0, LAST) == PRESENCE_UP)
+		step(g);
+	run(g, ENV_SEC);
+	assert_int_equal(presence_at(0, LAST), PRESENCE_SUSPECT);
+	boot(g, LAST);
+	run(g, 10 * ENV_SEC);
+	assert_all_know(LAST, MEMBER_OWNER);
+}
+
 static bool last_cut_off(const struct letter *l)
 {
 	return l->from == LAST || l->to == LAST;
@@ -102,10 +153,39 @@ static void test_node_without_lease_declares_none_down(void **state)
 	run(g, 60 * ENV_SEC);
 	/* Its lease may outlast the first probes, of the member that it monitors and of a gossip peer. */
 	assert_in_range(count->declared_down, 0, 3);
+	/* Its own records need no lease. */
+	for (uint32_t i = 0; i < LAST; i++)
+		assert_int_equal(presence_at(LAST, i), PRESENCE_DOWN);
 	g->lost = NULL;
 	run(g, 90 * ENV_SEC);
 	for (uint32_t i = 0; i < NODES; i++)
 		assert_all_know(i, MEMBER_OWNER);
+}
+
+static bool last_cut_from_first(const struct letter *l)
+{
+	return l->from == LAST && l->to == 0;
+}
+
+static void test_gossip_does_not_override_silence(void **state)
+{
+	g->lost = last_cut_from_first;
+	walk(g, 0);
+	run(g, 6 * ENV_SEC);
+	for (uint8_t i = 0; i < 20; i++) {
+		members_summary_set(ring_of(LAST), bytes_of(&i, 1));
+		run(g, ENV_SEC);
+		assert_int_equal(presence_at(0, LAST), PRESENCE_DOWN);
+	}
+	g->lost = NULL;
+	run(g, 10 * ENV_SEC);
+	assert_all_know(LAST, MEMBER_OWNER);
+}
+
+static void test_hearsay_removes_no_running_member(void **state)
+{
+	members_learn(ring_of(0), &(struct wire_roster_entry){ .id = ids[LAST], .retired = true });
+	assert_all_know(LAST, MEMBER_OWNER);
 }
 
 static void on_surveyed(struct ring_walk *survey, const struct ring_member *m)
@@ -183,6 +263,13 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_reinstalled_machine_retires_its_predecessor,
 						setup, teardown),
 		cmocka_unit_test_setup_teardown(test_whole_grid_restarts, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_member_without_entry_is_down, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_short_silence_is_only_suspect, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_gossip_does_not_override_silence, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_hearsay_removes_no_running_member, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_node_without_lease_declares_none_down, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_surveys_query_the_same_members, setup,

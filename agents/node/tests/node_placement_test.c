@@ -4,7 +4,6 @@
 #include <common/tests/node_rig.h>
 
 #include <common/wire/generated/placement.h>
-#include <grid/roster/roster_priv.h>
 #include <overlay/ring/members/members_priv.h>
 #include <overlay/ring/placement/placement.h>
 
@@ -299,16 +298,11 @@ static void test_rebuild_with_unreachable_member(void **state)
 	}
 }
 
-static void test_roster_repeats_removal(void **state)
+static void test_removal_is_repeated_for_a_late_entry(void **state)
 {
-	static struct roster roster;
-	const struct wire_roster_entry e = { .id = lose_class(), .retired = true };
+	const struct xos_id id = lose_class();
 
-	roster.config.node = g->peer[0].node;
-	roster_add(&roster, &e, ROSTER_RETIRED);
-	roster_import(&roster);
-	while (roster.n)
-		free(roster.members[--roster.n]);
+	member_record_set(ring_of(0), member_record_find(ring_of(0), &id), PRESENCE_RETIRED);
 	AWAIT(20, size_of(0) && size_of(1) && size_of(2));
 	finish(4);
 }
@@ -408,7 +402,7 @@ int main(void)
 		cmocka_unit_test(test_stalled_mover_is_replaced),
 		cmocka_unit_test(test_declining_mover_is_replaced),
 		cmocka_unit_test(test_rebuild_with_unreachable_member),
-		cmocka_unit_test(test_roster_repeats_removal),
+		cmocka_unit_test(test_removal_is_repeated_for_a_late_entry),
 		cmocka_unit_test(test_switched_off_after_leaving),
 		cmocka_unit_test(test_machine_moves_as_one),
 		cmocka_unit_test(test_lost_site_is_divided),

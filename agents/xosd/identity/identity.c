@@ -66,7 +66,7 @@ static void find_node(const struct identity *x, struct bytes machine,
 		      struct wire_identity_status *s)
 {
 	const struct roster *roster = x->issuers.roster;
-	enum roster_state best = ROSTER_RETIRED;
+	enum presence best = PRESENCE_RETIRED;
 	const struct xos_id *revoked = NULL;
 
 	for (uint32_t i = 0; machine.len && i < roster->n; i++) {

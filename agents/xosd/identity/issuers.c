@@ -67,7 +67,7 @@ static bool holder_runs(const struct issuers *i, const struct xos_id *id,
 	if (xos_id_eq(id, &i->agent->id))
 		return secure_is_issuer(i->agent->secure);
 	secure_peers_visit(i->agent->secure, find_peer, &peer);
-	return peer.issuer && (!m || m->state < ROSTER_DOWN);
+	return peer.issuer && (!m || m->state < PRESENCE_DOWN);
 }
 
 static bool is_retiring(const struct issuers *i, const struct roster_member *m)
@@ -85,7 +85,7 @@ static void count_holders(struct survey *v, bool running)
 		int order = xos_id_cmp(id, &i->agent->id);
 
 		if (records_has(v->records, RECORD_REVOKED, id) ||
-		    (m && m->state == ROSTER_RETIRED) || holder_runs(i, id, m) != running)
+		    (m && m->state == PRESENCE_RETIRED) || holder_runs(i, id, m) != running)
 			continue;
 		v->recorded++;
 		v->running += running;
@@ -93,7 +93,7 @@ static void count_holders(struct survey *v, bool running)
 		v->before += running && order < 0;
 		if (m && order && v->seeds_n < SECURE_SEEDS_MAX)
 			v->seeds[v->seeds_n++] = m->ring.addr;
-		if (m && order && running && m->state < ROSTER_SUSPECT)
+		if (m && order && running && m->state < PRESENCE_SUSPECT)
 			v->other = m->ring.addr;
 	}
 }
@@ -127,7 +127,7 @@ static bool rack_has_holder(const struct survey *v, const char *rack)
 		const struct roster_member *m =
 			roster_find(v->issuers->roster, &v->records->v[at].id);
 
-		if (m && m->state < ROSTER_DOWN && !strcmp(m->ring.rack, rack))
+		if (m && m->state < PRESENCE_DOWN && !strcmp(m->ring.rack, rack))
 			return true;
 	}
 	return false;
@@ -140,7 +140,7 @@ static void rate_peer(void *ctx, const struct secure_peer *peer)
 	int score = !m ? 1 : rack_has_holder(v, m->ring.rack) ? 2 : 3;
 
 	if (!peer->accepts || records_has(v->records, RECORD_HOLDER, &peer->id) ||
-	    (m && m->state >= ROSTER_SUSPECT) || is_retiring(v->issuers, m))
+	    (m && m->state >= PRESENCE_SUSPECT) || is_retiring(v->issuers, m))
 		return;
 	if (score > v->score || (score == v->score && xos_id_cmp(&peer->id, &v->best) < 0)) {
 		v->best = peer->id;
@@ -172,7 +172,7 @@ static uint32_t holders_expected(const struct survey *v, uint32_t wanted)
 	uint32_t possible = v->recorded;
 
 	if (secure_shares_issuer(v->issuers->agent->secure))
-		possible = roster->n - roster_count(roster, ROSTER_RETIRED);
+		possible = roster->n - roster_count(roster, PRESENCE_RETIRED);
 	else if (!possible)
 		possible = records_first(v->records, RECORD_HOLDER) <
 			   records_first(v->records, RECORD_HOLDER + 1);
@@ -204,7 +204,7 @@ static void find_successor(void *ctx, const struct secure_peer *peer)
 	struct survey *v = ctx;
 	const struct roster_member *m = roster_find(v->issuers->roster, &peer->id);
 
-	v->successor |= peer->issuer && m && m->state == ROSTER_UP && !is_retiring(v->issuers, m);
+	v->successor |= peer->issuer && m && m->state == PRESENCE_UP && !is_retiring(v->issuers, m);
 }
 
 static void key_dropped(void *ctx, int err, const char *reason)

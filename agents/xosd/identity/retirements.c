@@ -18,8 +18,8 @@ static bool grid_is_whole(const struct retirements *r)
 	const struct roster *roster = r->roster;
 	const struct roster_member *self = roster_find(roster, &r->agent->id);
 
-	return desired_fresh(r->agent->desired) && self && self->state == ROSTER_UP &&
-	       !roster_count(roster, ROSTER_SUSPECT) && !roster_count(roster, ROSTER_DOWN) &&
+	return desired_fresh(r->agent->desired) && self && self->state == PRESENCE_UP &&
+	       !roster_count(roster, PRESENCE_SUSPECT) && !roster_count(roster, PRESENCE_DOWN) &&
 	       !(roster->ranges && roster->ranges->n);
 }
 
@@ -33,7 +33,7 @@ static bool has_left(const struct retirements *r, const struct desired_state *s,
 	for (size_t i = 0; retired_node(mark, i, &id); i++) {
 		const struct roster_member *m = roster_find(r->roster, &id);
 
-		if ((m && m->state != ROSTER_RETIRED) ||
+		if ((m && m->state != PRESENCE_RETIRED) ||
 		    desired_find(s, DESIRED_CLIENT_NODE, hex_format(id.b, XOS_ID_LEN, name)))
 			return false;
 	}

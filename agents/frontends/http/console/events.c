@@ -126,7 +126,7 @@ static bool summary_of(const struct events *e, const struct roster_member *m,
 {
 	const struct member *entry = members_by_id(node_ring(e->all->node), &m->ring.id);
 
-	return entry && m->state != ROSTER_RETIRED &&
+	return entry && m->state != PRESENCE_RETIRED &&
 	       !wire_set_decode(&wire_roster_detail_set, member_bytes(entry, MEMBER_SUMMARY), out);
 }
 
@@ -140,14 +140,14 @@ static void observe_leader(struct events *e, const char *machine,
 
 static void observe_member(struct events *e, const struct roster_member *m)
 {
-	enum roster_state state = m->state == ROSTER_SUSPECT ? ROSTER_UP : m->state;
+	enum presence state = m->state == PRESENCE_SUSPECT ? PRESENCE_UP : m->state;
 	struct wire_roster_service s;
 	struct wire_roster_detail d;
 	struct problem p;
 
 	if (!*m->ring.machine)
 		return;
-	observe(e, state == ROSTER_DOWN ? "bad" : "", "machine %s is %s", m->ring.machine,
+	observe(e, state == PRESENCE_DOWN ? "bad" : "", "machine %s is %s", m->ring.machine,
 		roster_state_name(state));
 	if (!summary_of(e, m, &d))
 		return;

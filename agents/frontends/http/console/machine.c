@@ -75,7 +75,7 @@ static void put_member(FILE *f, const struct status_view *v, const struct roster
 	html_fact(f, "Site", "", "%s", m->ring.site);
 	html_fact(f, "Rack", "", "%s", m->ring.rack);
 	html_fact(f, "Replica class", "", "%u", m->ring.arc.class);
-	if (m->state == ROSTER_UP)
+	if (m->state == PRESENCE_UP)
 		html_fact(f, "Items", "", "%" PRIu64, m->ring.items);
 	if (roster_detail_of(m, &d))
 		put_detail(f, v, &d);
@@ -108,7 +108,7 @@ void console_machine(FILE *f, const struct status_view *v)
 		html_table_begin(f, "ports", "Ports", heads);
 		put_ports(f, report->text, REPORT_CLOSED, "closed");
 		put_ports(f, report->text, REPORT_LISTENS,
-			  m && m->state >= ROSTER_SUSPECT ? "unknown" : "open");
+			  m && m->state >= PRESENCE_SUSPECT ? "unknown" : "open");
 		html_table_end(f, NULL);
 	}
 	console_events(f, v);

@@ -50,14 +50,14 @@ static const char footer[] =
 /* One segment for each node. A circle of radius 15.9155 is 100 long, so a segment is a dash. */
 static void put_ring(FILE *f, const struct status_view *v)
 {
-	uint32_t n = v->roster->n - roster_count(v->roster, ROSTER_RETIRED), at = 0;
+	uint32_t n = v->roster->n - roster_count(v->roster, PRESENCE_RETIRED), at = 0;
 	double piece = n ? 100.0 / n : 0, gap = n > 1 && n <= 64 ? 0.6 : 0;
 
 	fputs("<svg viewBox=\"0 0 40 40\" role=\"img\" aria-label=\"the ring\">", f);
 	for (uint32_t i = 0; i < v->roster->n; i++) {
 		const struct roster_member *m = v->roster->members[i];
 
-		if (m->state == ROSTER_RETIRED)
+		if (m->state == PRESENCE_RETIRED)
 			continue;
 		fprintf(f,
 			"<circle class=\"%s\" cx=\"20\" cy=\"20\" r=\"15.9155\" fill=\"none\" "
@@ -81,7 +81,7 @@ static void put_overview(FILE *f, const struct status_view *v)
 	uint64_t items = 0;
 
 	for (uint32_t i = 0; i < v->roster->n; i++) {
-		if (v->roster->members[i]->state == ROSTER_UP)
+		if (v->roster->members[i]->state == PRESENCE_UP)
 			items += v->roster->members[i]->ring.items;
 	}
 	fputs("<section id=\"overview\">", f);

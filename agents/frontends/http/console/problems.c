@@ -46,9 +46,9 @@ void console_diagnose(const struct status_view *v, struct diagnosis *d)
 	for (uint32_t i = 0; i < v->roster->n; i++) {
 		const struct roster_member *m = v->roster->members[i];
 
-		if (m->state != ROSTER_RETIRED)
+		if (m->state != PRESENCE_RETIRED)
 			diagnosis_add_member(d, m->ring.machine, m->ring.arc.class,
-					     m->state >= ROSTER_SUSPECT);
+					     m->state >= PRESENCE_SUSPECT);
 	}
 	for (uint32_t pos = 0; roster_machine_problem(v->roster, &pos, &p);)
 		add(v, d, v->site->requests->config->machine, p);

@@ -57,7 +57,7 @@ static void add_recorded(struct instances *all, const struct status_view *v, str
 	char text[REPLICA_TEXT_SIZE];
 	struct wire_roster_detail d;
 
-	if (m && m->state >= ROSTER_SUSPECT) {
+	if (m && m->state >= PRESENCE_SUSPECT) {
 		state = bytes_str("its machine does not respond");
 		x.class = "state bad";
 	} else if (m && x.vnode && roster_detail_of(m, &d) &&

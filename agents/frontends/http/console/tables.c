@@ -19,11 +19,11 @@ static bool is_drained(const struct roster_member *m)
 
 const char *console_member_class(const struct roster_member *m)
 {
-	if (m->state == ROSTER_DOWN || detail_is_failing(m->ring.detail))
+	if (m->state == PRESENCE_DOWN || detail_is_failing(m->ring.detail))
 		return "bad";
 	if (is_drained(m))
 		return "warn";
-	return m->state == ROSTER_UP && ring_member_is_able(&m->ring, ABLE_WRITE) &&
+	return m->state == PRESENCE_UP && ring_member_is_able(&m->ring, ABLE_WRITE) &&
 			       !m->ring.claiming ?
 		       "good" :
 		       "warn";
@@ -31,7 +31,7 @@ const char *console_member_class(const struct roster_member *m)
 
 const char *console_member_state(const struct status_view *v, const struct roster_member *m)
 {
-	if (m->state != ROSTER_UP)
+	if (m->state != PRESENCE_UP)
 		return roster_state_name(m->state);
 	if (detail_is_failing(m->ring.detail))
 		return "failing";
@@ -145,7 +145,7 @@ static void put_node(FILE *f, const struct status_view *v, const struct roster_m
 	html_cell(f, "", "%s", m->ring.site);
 	html_cell(f, "", "%s", m->ring.rack);
 	fprintf(f, "<td>%u</td>", m->ring.arc.class);
-	if (m->state != ROSTER_UP) {
+	if (m->state != PRESENCE_UP) {
 		fputs("<td colspan=\"7\" class=\"dim\">", f);
 		if (m->missing_s)
 			fprintf(f, "no response since %s", html_time(m->missing_s).text);
@@ -170,7 +170,7 @@ void console_nodes(FILE *f, const struct status_view *v)
 
 	html_table_begin(f, "nodes", "Nodes", heads);
 	/* Those that need attention come first. */
-	for (int state = ROSTER_DOWN; state >= ROSTER_UP; state--) {
+	for (int state = PRESENCE_DOWN; state >= PRESENCE_UP; state--) {
 		for (uint32_t i = 0; i < v->roster->n; i++) {
 			if ((int)v->roster->members[i]->state == state)
 				put_node(f, v, v->roster->members[i]);

@@ -232,14 +232,14 @@ static inline void respond_members(struct roster_walk *walk)
 
 	for (uint32_t i = 0; i < r->n; i++) {
 		const struct ring_member *m = &r->members[i]->ring;
-		enum roster_state state = r->members[i]->state;
+		enum presence state = r->members[i]->state;
 
-		if (state == ROSTER_RETIRED)
+		if (state == PRESENCE_RETIRED)
 			continue;
 		CALL_ITEM(c, ctl_ring_node, .id = m->id, .addr = m->addr,
 			  .machine = bytes_str(m->machine), .class = m->arc.class,
-			  .level = !m->reachable + (state == ROSTER_DOWN),
-			  .joining = state == ROSTER_JOINING,
+			  .level = !m->reachable + (state == PRESENCE_DOWN),
+			  .joining = state == PRESENCE_JOINING,
 			  .no_lease = m->reachable && !m->leased,
 			  .start = ring_key_bytes(&m->arc.start), .has_start = m->arc.start.len,
 			  .end = ring_key_bytes(&m->arc.end),

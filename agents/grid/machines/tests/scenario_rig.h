@@ -67,7 +67,7 @@ static inline bool ring_whole(void)
 		if (m->up && (!node_leased(m->node) || !desired_fresh(m->hub.desired) ||
 			      placement_target(node_ring(m->node)) != PLAN_NO_CLASS ||
 			      !feature_level_reached(m->env, FEATURE_LEVEL_MAX) ||
-			      roster_count(m->roster, ROSTER_UP) != size_of(running())))
+			      roster_count(m->roster, PRESENCE_UP) != size_of(running())))
 			return false;
 	}
 	return !reporting(XOSD, HEALTH_under_replicated) && !reporting(XOSD, HEALTH_node_down);

@@ -433,7 +433,7 @@ static void test_update_waits_for_lost_version(void **state)
 	assert_true(has_entry(0, 0));
 }
 
-static void assert_lists(uint32_t at, uint32_t who, enum roster_state state)
+static void assert_lists(uint32_t at, uint32_t who, enum presence state)
 {
 	const struct roster_member *m = roster_find(machines[at].roster, &machines[who].id);
 
@@ -447,28 +447,28 @@ static void test_members_need_no_quorum(void **state)
 	stop_all();
 	start(1);
 	run(g, 30 * ENV_SEC);
-	assert_lists(1, 0, ROSTER_DOWN);
-	assert_lists(1, 2, ROSTER_DOWN);
+	assert_lists(1, 0, PRESENCE_DOWN);
+	assert_lists(1, 2, PRESENCE_DOWN);
 	assert_non_null(strstr(machines[1].health.problems[HEALTH_node_down].text, "machine m2"));
 	assert_int_equal(roster_remove(machines[1].roster, "m0"), 0);
 	run(g, 10 * ENV_MS);
 	stop(1);
 	start(1);
-	assert_lists(1, 0, ROSTER_RETIRED);
-	assert_lists(1, 2, ROSTER_DOWN);
+	assert_lists(1, 0, PRESENCE_RETIRED);
+	assert_lists(1, 2, PRESENCE_DOWN);
 	/* The seed is gone, and this node has missed its removal. */
 	start(2);
 	run(g, 30 * ENV_SEC);
 	for (uint32_t i = 1; i < 3; i++) {
 		assert_true(node_serving(g->peer[i].node));
-		assert_lists(i, 0, ROSTER_RETIRED);
+		assert_lists(i, 0, PRESENCE_RETIRED);
 		assert_int_equal(machines[i].health.problems[HEALTH_node_down].level, HEALTH_OK);
 	}
 	start(0);
 	run(g, 30 * ENV_SEC);
 	stop(1);
 	start(1);
-	assert_lists(1, 0, ROSTER_UP);
+	assert_lists(1, 0, PRESENCE_UP);
 }
 
 static void test_new_member_learns_of_dead_one(void **state)
@@ -480,7 +480,37 @@ static void test_new_member_learns_of_dead_one(void **state)
 	run(g, 120 * ENV_SEC);
 	stop(3);
 	start(3);
-	assert_lists(3, 2, ROSTER_DOWN);
+	assert_lists(3, 2, PRESENCE_DOWN);
+}
+
+static uint64_t ms_until_listed(uint32_t at, uint32_t who, enum presence state)
+{
+	uint64_t start_ns = g->now_ns;
+
+	while (roster_find(machines[at].roster, &machines[who].id)->state != state) {
+		assert_true(g->now_ns - start_ns < 60 * ENV_SEC);
+		step(g);
+	}
+	return (g->now_ns - start_ns) / ENV_MS;
+}
+
+static void test_failure_is_listed_in_time(void **state)
+{
+	stop(2);
+	assert_in_range(ms_until_listed(0, 2, PRESENCE_SUSPECT), 0, 3500);
+	assert_in_range(ms_until_listed(0, 2, PRESENCE_DOWN), 3000, 5500);
+	/* Without a majority. */
+	stop(1);
+	assert_in_range(ms_until_listed(0, 1, PRESENCE_DOWN), 4000, 7500);
+	start(1);
+	assert_in_range(ms_until_listed(0, 1, PRESENCE_UP), 0, 3500);
+	/* Without an entry. */
+	start(2);
+	run(g, 30 * ENV_SEC);
+	stop_all();
+	start(0);
+	start(1);
+	assert_in_range(ms_until_listed(0, 2, PRESENCE_DOWN), 4000, 6500);
 }
 
 static void test_no_member_is_evicted(void **state)
@@ -492,15 +522,15 @@ static void test_no_member_is_evicted(void **state)
 		be16_store(e.id.b, e.addr.port);
 		members_heard(ring, &e.id, &e.addr);
 		if (e.addr.port % 2 == 0)
-			assert_true(members_record_set(ring, &e));
+			members_learn(ring, &e);
 	}
 	assert_int_equal(members_known(ring), 2 + 256 + MEMBERS_RETIRED_MAX);
 	members_save(ring, true);
 	run(g, 10 * ENV_MS);
 	stop(0);
 	start(0);
-	assert_int_equal(roster_count(machines[0].roster, ROSTER_UP), 3);
-	assert_int_equal(roster_count(machines[0].roster, ROSTER_RETIRED), MEMBERS_RETIRED_MAX);
+	assert_int_equal(roster_count(machines[0].roster, PRESENCE_UP), 3);
+	assert_int_equal(roster_count(machines[0].roster, PRESENCE_RETIRED), MEMBERS_RETIRED_MAX);
 }
 
 static void assert_has_replicas(struct bytes encoded)
@@ -613,8 +643,20 @@ static void test_member_that_returns_without_arc_is_asked(void **state)
 	settings[4] = "shared lease 1\noverride lease 1\n";
 	start(4);
 	run(g, 20 * ENV_SEC);
-	assert_lists(0, 4, ROSTER_JOINING);
+	assert_lists(0, 4, PRESENCE_JOINING);
 	assert_all_have_report(4);
+
+	/* After a restart of the whole grid it has no entry either. */
+	stop_all();
+	for (uint32_t i = 0; i < NODES_MAX - 1; i++)
+		start(i);
+	run(g, 20 * ENV_SEC);
+	assert_null(members_by_id(node_ring(g->peer[0].node), &machines[4].id));
+	for (uint32_t i = 0; i < NODES_MAX - 1; i++)
+		assert_lists(i, 4, PRESENCE_JOINING);
+	stop(4);
+	run(g, 10 * ENV_SEC);
+	assert_lists(0, 4, PRESENCE_DOWN);
 }
 
 static void join_without_gossip(void)
@@ -700,6 +742,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_members_need_no_quorum, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_new_member_learns_of_dead_one, setup,
 						teardown),
+		cmocka_unit_test_setup_teardown(test_failure_is_listed_in_time, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_no_member_is_evicted, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_every_replica_has_a_state, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_returning_member_gets_few_requests, setup,

@@ -30,8 +30,8 @@ static void check(uint8_t replicas, const char *words, const char *now, const ch
 	for (const char *w = words; *w; w += 6 + strspn(w + 6, "!#~?< "), n++) {
 		struct ring_member *m = &memory[n].ring;
 
-		memory[n] =
-			(struct roster_member){ .state = w[6] == '!' ? ROSTER_DOWN : ROSTER_UP };
+		memory[n] = (struct roster_member){ .state = w[6] == '!' ? PRESENCE_DOWN :
+									   PRESENCE_UP };
 		members[n] = &memory[n];
 		m->reachable = w[6] != '!';
 		m->leased = w[6] != '?';

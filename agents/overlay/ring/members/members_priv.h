@@ -50,37 +50,6 @@ struct member_table {
 };
 
 /**
- * struct member_records - the records (records.c), and their copy in the store (stored.c)
- * @n: their number
- * @max: their limit
- * @by_id: in the order of identities; the rest are free records, or NULL
- * @memory: for records
- * @dirty: they differ from the stored ones
- * @saving: @ticket is in flight
- * @save_ns: the next write is not before, unless it is urgent
- * @ticket: the write
- * @image: memory for encoding them
- */
-struct member_records {
-	uint32_t n;
-	uint32_t max;
-	struct member_record **by_id;
-	struct member_record *memory;
-	bool dirty;
-	bool saving;
-	uint64_t save_ns;
-	struct store_ticket ticket;
-	struct member_image *image;
-};
-
-#define MEMBERS_STORED_MAX WIRE_ROSTER_RECORD_ENTRIES_COUNT_MAX
-
-struct member_image {
-	struct wire_roster_entry entries[MEMBERS_STORED_MAX];
-	uint8_t encoded[MEMBERS_STORED_MAX * 256];
-};
-
-/**
  * struct member_query - a ring-describe that is repeated until it gets a response (query.c)
  * @call: the attempt in flight
  * @peer: the node
@@ -102,6 +71,45 @@ struct member_query {
 	struct buf body;
 	uint64_t started_ns;
 	uint64_t ended_ns;
+};
+
+/**
+ * struct member_records - the records (records.c), and their copy in the store (stored.c)
+ * @n: their number
+ * @max: their limit
+ * @by_id: in the order of identities; the rest are free records, or NULL
+ * @memory: for records
+ * @dirty: they differ from the stored ones
+ * @saving: @ticket is in flight
+ * @save_ns: the next write is not before, unless it is urgent
+ * @ticket: the write
+ * @image: memory for encoding them
+ * @changes: see members_changes()
+ * @unsettled: member_presence_review() may have work
+ * @check: the query of a member whose presence is in doubt
+ * @checked_changes: @changes at its start
+ */
+struct member_records {
+	uint32_t n;
+	uint32_t max;
+	struct member_record **by_id;
+	struct member_record *memory;
+	bool dirty;
+	bool saving;
+	uint64_t save_ns;
+	struct store_ticket ticket;
+	struct member_image *image;
+	uint64_t changes;
+	bool unsettled;
+	struct member_query check;
+	uint64_t checked_changes;
+};
+
+#define MEMBERS_STORED_MAX WIRE_ROSTER_RECORD_ENTRIES_COUNT_MAX
+
+struct member_image {
+	struct wire_roster_entry entries[MEMBERS_STORED_MAX];
+	uint8_t encoded[MEMBERS_STORED_MAX * 256];
 };
 
 /**
@@ -216,6 +224,11 @@ struct walk {
 	uint8_t bodies[WALK_QUERIES][WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX];
 };
 
+static inline bool members_has_left(const struct ring *ring)
+{
+	return ring->state == RING_LEFT && !ring->shift.rejoin;
+}
+
 /* table.c */
 size_t member_table_size(uint32_t max);
 void member_table_init(struct member_table *t, struct arena *arena, uint32_t max);
@@ -231,6 +244,21 @@ struct wire_members_entry member_entry(const struct member *m);
 size_t member_records_size(const struct ring_config *cfg);
 void member_records_init(struct ring *ring, struct arena *arena);
 void member_record_follow(struct ring *ring, const struct member *old, const struct member *m);
+struct member_record *member_record_find(const struct ring *ring, const struct xos_id *id);
+struct member_record *member_record_describe(struct ring *ring, const struct env_peer *peer,
+					     uint8_t class, struct bytes machine,
+					     struct bytes rack);
+void member_record_set(struct ring *ring, struct member_record *r, enum presence to);
+void member_record_import(struct ring *ring, const struct wire_roster_entry *e);
+
+/* presence.c */
+void member_presence_follow(struct ring *ring, struct member_record *r, const struct member *m);
+void member_presence_queried(struct ring *ring, const struct member_query *q,
+			     const struct wire_ring_describe_answer *a);
+void member_presence_own(struct ring *ring);
+void members_retire_predecessors(struct ring *ring, const struct wire_ring_peer *owner);
+const struct member_record *member_presence_review(struct ring *ring);
+void member_presence_tick(struct ring *ring);
 
 /* sync.c */
 void members_sync_init(struct ring *ring);

@@ -159,6 +159,7 @@ void ring_members_tick(struct ring *ring)
 	if (++s->rounds % EXPIRE_ROUNDS == 0)
 		member_table_expire(ring);
 	gossip(ring);
+	member_presence_tick(ring);
 	level_tick(ring);
 	if (ring->state != RING_OWNER)
 		return;

@@ -25,13 +25,15 @@ static void query_ended(struct ring_call *call, const struct env_peer *from, con
 {
 	const struct response *r = answer;
 	struct member_query *q = call->ctx;
+	bool responded = r && xos_id_eq(&from->id, &q->peer.id);
 
 	if (!r && q->tries) {
 		query_send(q);
 		return;
 	}
-	if (!r || !xos_id_eq(&from->id, &q->peer.id))
+	if (!responded)
 		members_missed(call->ring, &q->peer.id);
+	member_presence_queried(call->ring, q, responded ? &r->decoded : NULL);
 	if (r && r->body.len <= q->body.cap) {
 		memcpy(q->body.data, r->body.data, r->body.len);
 		q->body.len = r->body.len;

@@ -42,8 +42,9 @@ static uint32_t index_after(const struct member_records *t, const struct xos_id 
 	return low;
 }
 
-static struct member_record *find(const struct member_records *t, const struct xos_id *id)
+struct member_record *member_record_find(const struct ring *ring, const struct xos_id *id)
 {
+	const struct member_records *t = &ring->members->records;
 	uint32_t i = index_after(t, id);
 
 	return i && xos_id_eq(&t->by_id[i - 1]->peer.id, id) ? t->by_id[i - 1] : NULL;
@@ -61,7 +62,7 @@ static struct member_record *add(struct ring *ring, const struct xos_id *id,
 		return NULL;
 	}
 	r = t->by_id[t->n] ?: &t->memory[t->n];
-	*r = (struct member_record){ .peer = { *id, *addr } };
+	*r = (struct member_record){ .peer = { *id, *addr }, .presence = PRESENCE_CONTACT };
 	memmove(t->by_id + at + 1, t->by_id + at, (t->n++ - at) * sizeof(struct member_record *));
 	t->by_id[at] = r;
 	t->dirty = true;
@@ -73,13 +74,13 @@ static void drop(struct member_records *t, struct member_record *r)
 	uint32_t at = index_after(t, &r->peer.id) - 1;
 
 	/* A member is listed until it is retired. */
-	xassert(t->by_id[at] == r && r->standing != STANDING_MEMBER);
+	xassert(t->by_id[at] == r && r->presence >= PRESENCE_RETIRED);
 	memmove(t->by_id + at, t->by_id + at + 1, (--t->n - at) * sizeof(struct member_record *));
 	t->by_id[t->n] = r;
 }
 
-/* Drop the oldest record with this standing if there are @max of them. */
-static void evict(struct member_records *t, enum member_standing standing, uint32_t max)
+/* Drop the oldest record with this presence if there are @max of them. */
+static void evict(struct member_records *t, enum presence presence, uint32_t max)
 {
 	struct member_record *oldest = NULL;
 	uint32_t n = 0;
@@ -87,10 +88,10 @@ static void evict(struct member_records *t, enum member_standing standing, uint3
 	for (uint32_t i = 0; i < t->n; i++) {
 		struct member_record *r = t->by_id[i];
 
-		if (r->standing != standing)
+		if (r->presence != presence)
 			continue;
 		n++;
-		if (!oldest || (standing == STANDING_CONTACT ? r->heard_ns < oldest->heard_ns :
+		if (!oldest || (presence == PRESENCE_CONTACT ? r->heard_ns < oldest->heard_ns :
 							       r->missing_s < oldest->missing_s))
 			oldest = r;
 	}
@@ -102,18 +103,18 @@ static void evict(struct member_records *t, enum member_standing standing, uint3
 void members_heard(struct ring *ring, const struct xos_id *id, const struct xos_addr *addr)
 {
 	struct member_records *t = &ring->members->records;
-	struct member_record *r = find(t, id);
+	struct member_record *r = member_record_find(ring, id);
 
 	if (xos_id_eq(id, &ring->hard.id) || xos_addr_eq(addr, &ring->cfg.addr))
 		return;
 	if (!r) {
 		/* A machine that was reinstalled has a new identity at its old address. */
 		for (uint32_t i = t->n; i--;) {
-			if (t->by_id[i]->standing == STANDING_CONTACT &&
+			if (t->by_id[i]->presence == PRESENCE_CONTACT &&
 			    xos_addr_eq(&t->by_id[i]->peer.addr, addr))
 				drop(t, t->by_id[i]);
 		}
-		evict(t, STANDING_CONTACT, ring->cfg.known_max);
+		evict(t, PRESENCE_CONTACT, ring->cfg.known_max);
 		r = add(ring, id, addr);
 	}
 	if (!r)
@@ -121,6 +122,7 @@ void members_heard(struct ring *ring, const struct xos_id *id, const struct xos_
 	t->dirty |= !xos_addr_eq(&r->peer.addr, addr);
 	r->peer.addr = *addr;
 	r->heard_ns = env_now(ring->env);
+	t->unsettled |= presence_is_absent(r->presence);
 }
 
 /* Return: whether the name has changed. A source that knows only the identity passes no name. */
@@ -134,26 +136,58 @@ static bool name_set(char name[RING_NAME_MAX], struct bytes to)
 	return true;
 }
 
-bool members_record_set(struct ring *ring, const struct wire_roster_entry *e)
+/* Add or update a record; an existing one keeps its address. Return: NULL if the table is full. */
+struct member_record *member_record_describe(struct ring *ring, const struct env_peer *peer,
+					     uint8_t class, struct bytes machine, struct bytes rack)
 {
-	enum member_standing standing = e->retired ? STANDING_RETIRED : STANDING_MEMBER;
 	struct member_records *t = &ring->members->records;
-	struct member_record *r = find(t, &e->id) ?: add(ring, &e->id, &e->addr);
-	uint64_t missing_s = e->has_missing ? e->missing : 0;
+	struct member_record *r = member_record_find(ring, &peer->id) ?:
+					  add(ring, &peer->id, &peer->addr);
 
 	if (!r)
-		return false;
-	if (e->retired && r->standing != standing)
-		evict(t, standing, MEMBERS_RETIRED_MAX);
-	if (e->retired && !missing_s)
-		missing_s = env_wall(ring->env) / ENV_SEC;
-	t->dirty |= r->standing != standing || r->class != e->class || r->missing_s != missing_s;
-	t->dirty |= name_set(r->machine, e->machine);
-	t->dirty |= name_set(r->rack, e->rack);
-	r->standing = standing;
-	r->class = e->class;
-	r->missing_s = missing_s;
-	return true;
+		return NULL;
+	t->dirty |= r->class != class;
+	t->dirty |= name_set(r->machine, machine);
+	t->dirty |= name_set(r->rack, rack);
+	r->class = class;
+	return r;
+}
+
+/* Other records may be dropped. */
+void member_record_set(struct ring *ring, struct member_record *r, enum presence to)
+{
+	struct member_records *t = &ring->members->records;
+
+	xassert(to != PRESENCE_CONTACT);
+	if (r->presence == to)
+		return;
+	if (to == PRESENCE_RETIRED)
+		evict(t, to, MEMBERS_RETIRED_MAX);
+	if (to <= PRESENCE_JOINING)
+		r->missing_s = 0;
+	else if (!r->missing_s)
+		r->missing_s = env_wall(ring->env) / ENV_SEC;
+	t->dirty |= r->presence >= PRESENCE_DOWN || to >= PRESENCE_DOWN;
+	t->unsettled = true;
+	t->changes++;
+	r->presence = to;
+}
+
+/* Take a record from the store or from another node. */
+void member_record_import(struct ring *ring, const struct wire_roster_entry *e)
+{
+	struct member_record *r = member_record_describe(ring, &(struct env_peer){ e->id, e->addr },
+							 e->class, e->machine, e->rack);
+
+	if (!r)
+		return;
+	r->missing_s = e->has_missing ? e->missing : 0;
+	member_record_set(ring, r,
+			  e->retired   ? PRESENCE_RETIRED :
+			  r->missing_s ? PRESENCE_DOWN :
+					 PRESENCE_UP);
+	/* The first entry to arrive may be older than the record. */
+	r->silent = r->presence == PRESENCE_DOWN;
 }
 
 struct wire_roster_entry member_record_wire(const struct member_record *r)
@@ -164,29 +198,25 @@ struct wire_roster_entry member_record_wire(const struct member_record *r)
 					   .rack = bytes_str(r->rack),
 					   .class = r->class,
 					   .missing = r->missing_s,
-					   .has_missing = r->missing_s != 0,
-					   .retired = r->standing == STANDING_RETIRED };
+					   .has_missing = r->presence >= PRESENCE_DOWN,
+					   .retired = r->presence == PRESENCE_RETIRED };
 }
 
 /* The entry @m replaces @old, which may be NULL. */
 void member_record_follow(struct ring *ring, const struct member *old, const struct member *m)
 {
-	struct member_record *r = find(&ring->members->records, &m->peer.id);
-	struct wire_roster_entry e = { .id = m->peer.id, .addr = m->peer.addr };
+	struct member_record *r = member_record_describe(ring, &m->peer, m->class,
+							 member_bytes(m, MEMBER_MACHINE),
+							 member_bytes(m, MEMBER_RACK));
 
+	if (!r)
+		return;
 	/* The address from which a node has sent is more recent than gossip about it. */
-	if (r && old && xos_addr_eq(&r->peer.addr, &old->peer.addr)) {
+	if (old && xos_addr_eq(&r->peer.addr, &old->peer.addr)) {
 		ring->members->records.dirty |= !xos_addr_eq(&r->peer.addr, &m->peer.addr);
 		r->peer.addr = m->peer.addr;
 	}
-	if (r)
-		e = member_record_wire(r);
-	/* An entry may date from before a removal, so it does not undo one. */
-	e.retired |= m->state == MEMBER_RETIRED;
-	e.class = m->class;
-	e.machine = member_bytes(m, MEMBER_MACHINE);
-	e.rack = member_bytes(m, MEMBER_RACK);
-	members_record_set(ring, &e);
+	member_presence_follow(ring, r, m);
 }
 
 void members_records_reset(struct ring *ring)
@@ -201,7 +231,12 @@ void members_records_reset(struct ring *ring)
 
 const struct member_record *members_record(const struct ring *ring, const struct xos_id *id)
 {
-	return find(&ring->members->records, id);
+	return member_record_find(ring, id);
+}
+
+uint64_t members_changes(const struct ring *ring)
+{
+	return ring->members->records.changes;
 }
 
 uint32_t members_known(const struct ring *ring)
@@ -240,7 +275,7 @@ bool ring_known_pick(const struct ring *ring, struct env_peer *out)
 			continue;
 		*out = r->peer;
 		found = true;
-		if (r->standing != STANDING_RETIRED || draw % RETIRED_ODDS == 0)
+		if (r->presence != PRESENCE_RETIRED || draw % RETIRED_ODDS == 0)
 			break;
 	}
 	return found;

@@ -30,7 +30,7 @@ void members_load(struct ring *ring)
 	xassert(ring->state == RING_IDLE);
 	if (read_key(ring, MEMBERS_KEY, &wire_roster_record_set, &members)) {
 		for (size_t pos = 0; wire_roster_entry_list_next(&members.entries, &pos, &e);)
-			members_record_set(ring, &e);
+			member_record_import(ring, &e);
 	}
 	if (read_key(ring, ADDRESSES_KEY, &wire_ring_known_set, &addresses)) {
 		for (size_t pos = 0; wire_node_list_next(&addresses.nodes, &pos, &node);)
@@ -55,7 +55,7 @@ static struct bytes encode_addresses(struct ring *ring)
 	for (uint32_t i = 0; i < members_known(ring) && out.nodes.n < ADDRESSES_MAX; i++) {
 		const struct member_record *r = members_record_at(ring, i);
 
-		if (r->standing != STANDING_RETIRED)
+		if (r->presence != PRESENCE_RETIRED)
 			nodes[out.nodes.n++] =
 				(struct wire_node){ .id = r->peer.id, .addr = r->peer.addr };
 	}
@@ -72,7 +72,7 @@ static struct bytes encode_members(struct ring *ring)
 		for (uint32_t i = 0; i < t->n && out.entries.n < MEMBERS_STORED_MAX; i++) {
 			const struct member_record *r = members_record_at(ring, i);
 
-			if (r->standing != STANDING_CONTACT && (r->missing_s == 0) == up)
+			if (r->presence != PRESENCE_CONTACT && (r->missing_s == 0) == up)
 				t->image->entries[out.entries.n++] = member_record_wire(r);
 		}
 	}

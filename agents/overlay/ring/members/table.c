@@ -37,6 +37,7 @@ bool member_table_bind(struct ring *ring, uint64_t grid)
 					    .by_position = t->by_position,
 					    .memory = buf_of(t->memory.data, t->memory.cap) };
 		ring->members->ready = false;
+		ring->members->records.unsettled = true;
 	}
 	return grid;
 }

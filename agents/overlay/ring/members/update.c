@@ -74,14 +74,14 @@ void members_publish(struct ring *ring)
 	uint64_t now = env_now(ring->env);
 	const struct member *m;
 
+	member_presence_own(ring);
 	if (!member_table_bind(ring, ring->hard.grid))
 		return;
 	m = members_by_id(ring, &ring->hard.id);
 	if (ring->state != RING_OWNER) {
 		if (m)
 			state_set(ring, m,
-				  ring->state == RING_LEFT && !ring->shift.rejoin ? MEMBER_RETIRED :
-										    MEMBER_JOINING);
+				  members_has_left(ring) ? MEMBER_RETIRED : MEMBER_JOINING);
 		return;
 	}
 	e.member = ring_describe_self(ring);
@@ -142,9 +142,14 @@ uint64_t members_down_ns(const struct ring *ring, const struct member *m)
 
 void members_retire(struct ring *ring, const struct xos_id *id)
 {
+	struct member_record *r = member_record_find(ring, id);
 	const struct member *m = members_by_id(ring, id);
 
-	if (m && !xos_id_eq(id, &ring->hard.id))
+	if (xos_id_eq(id, &ring->hard.id))
+		return;
+	if (r && r->presence != PRESENCE_CONTACT)
+		member_record_set(ring, r, PRESENCE_RETIRED);
+	if (m)
 		state_set(ring, m, MEMBER_RETIRED);
 }
 

@@ -122,6 +122,7 @@ void walk_visit(struct walk *w, int i, const struct wire_ring_describe_answer *a
 	w->pub->replicas = a->replicas;
 	w->pub->grid = a->grid;
 	members_heard(w->ring, &a->member.peer.id, &a->member.peer.addr);
+	members_retire_predecessors(w->ring, &a->member.peer);
 	visit_owner(w, &m, &a->member);
 }
 
@@ -173,6 +174,7 @@ void walk_end(struct walk *w, int status)
 
 	pub->status = status;
 	pub->complete = !status && w->tiled && pub->replicas && w->class == pub->replicas;
+	member_presence_review(w->ring);
 	ring_walk_stop(w->ring, pub);
 	pub->done(pub);
 }

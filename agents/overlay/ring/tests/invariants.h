@@ -138,6 +138,24 @@ static inline void ring_check_members(const struct member_table *t)
 	xassert(by_rank == t->digest && by_position == t->digest);
 }
 
+/* Each entry has a record, gossip does not override silence, and no suspect stays so for ever. */
+static inline void ring_check_records(const struct ring *ring)
+{
+	const struct member_record *r;
+
+	for (uint32_t i = 0; i < members_count(ring) && !ring->members->count.full; i++) {
+		const struct member *m = members_at(ring, i);
+
+		r = members_record(ring, &m->peer.id);
+		xassert(m->state == MEMBER_RETIRED || (r && r->presence != PRESENCE_CONTACT));
+	}
+	for (uint32_t i = 0; i < members_known(ring); i++) {
+		r = members_record_at(ring, i);
+		xassert(r->presence > PRESENCE_JOINING || (!r->silent && !r->missing_s));
+		xassert(r->presence != PRESENCE_SUSPECT || ring->members->records.unsettled);
+	}
+}
+
 static inline void ring_check(const struct ring *ring)
 {
 	if (ring->state == RING_IDLE || ring->state == RING_FAILED)
@@ -147,6 +165,7 @@ static inline void ring_check(const struct ring *ring)
 	ring_check_takeover(ring);
 	ring_check_leases(ring);
 	ring_check_members(&ring->members->table);
+	ring_check_records(ring);
 }
 
 #endif

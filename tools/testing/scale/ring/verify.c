@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include <overlay/ring/members/members.h>
+#include <overlay/ring/members/records.h>
 
 #include "checkers/check.h"
 
@@ -18,26 +18,31 @@ static bool is_reachable(const struct machine *m)
 	return m->node && site_of(m) != caa_container_of(m->sim, struct large, sim)->lost_site;
 }
 
-static bool entry_is_right(const struct machine *m, const struct member *e)
+static bool entry_is_right(const struct ring *at, const struct machine *m)
 {
-	return is_reachable(m) == (e && e->state < MEMBER_DOWN);
+	const struct member_record *r = members_record(at, &m->id);
+	const struct member *e = members_by_id(at, &m->id);
+
+	return is_reachable(m) == (e && e->state < MEMBER_DOWN) &&
+	       is_reachable(m) == (r && r->presence <= PRESENCE_JOINING);
 }
 
-static bool entry_is_final(const struct machine *m, const struct member *e)
+static bool entry_is_final(const struct ring *at, const struct machine *m)
 {
+	const struct member *e = members_by_id(at, &m->id);
+
 	return !m->node ||
 	       (e && e->state == MEMBER_OWNER && e->leased && !e->behind && !e->claiming);
 }
 
 static bool tables_check(struct sim *s, char *why,
-			 bool (*holds)(const struct machine *m, const struct member *e))
+			 bool (*holds)(const struct ring *at, const struct machine *m))
 {
 	for (uint32_t i = 0; i < TABLES_CHECKED; i++) {
 		const struct machine *at = &s->machines[rng_below(&s->rng, s->plan.nodes)];
 
 		for (uint32_t k = 0; k < s->plan.nodes && is_reachable(at); k++) {
-			if (holds(&s->machines[k],
-				  members_by_id(node_ring(at->node), &s->machines[k].id)))
+			if (holds(node_ring(at->node), &s->machines[k]))
 				continue;
 			snprintf(why, SIM_REASON_MAX, "n%u has an outdated entry for n%u",
 				 at->index, k);
