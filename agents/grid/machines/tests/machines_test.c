@@ -7,7 +7,7 @@
 
 #define ACTIONS 40
 /* Enough runs for every command to succeed, and for refusals. */
-#define SEEDS	8
+#define SEEDS	10
 
 /* --- drains ------------------------------------------------------------------------------ */
 

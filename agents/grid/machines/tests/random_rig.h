@@ -5,6 +5,8 @@
 
 #include "scenario_rig.h"
 
+#include <overlay/ring/ring_priv.h>
+
 /* The administrator scraps a machine as soon as a command allows it. */
 static inline void scrap_released(void)
 {
@@ -57,11 +59,14 @@ static inline void clocks_set(uint64_t ahead_s)
 		net->peer[i].ahead_ns = ahead_s * ENV_SEC;
 }
 
+/* A retired node restarts as a client, which reports its clock as wrong while the grid holds its time. */
 static inline bool times_are_right(void)
 {
 	for_each_machine(m) {
-		if (m->up && (ring_time_status(node_ring(m->node)) ||
-			      ring_time_us(node_ring(m->node)) > (net->now_ns + ENV_SEC) / 1000))
+		const struct ring *ring = m->up ? node_ring(m->node) : NULL;
+
+		if (ring && ((!ring->cfg.client && ring_time_status(ring)) ||
+			     ring_time_us(ring) > (net->now_ns + ENV_SEC) / 1000))
 			return false;
 	}
 	return true;
