@@ -153,6 +153,8 @@ messages:
       - { name: scheduler, type: u32, required: true, doc: enum vsched_kind. }
       - { name: path, type: string, min-len: 1, max-len: vh-path-max, doc: "File of the service from here on; without it the same as before." }
       - { name: fresh-entropy, type: u8, checks: {max: 1}, doc: "As in vn-about, 0 or 1; absent: unchanged. Hosts are restarted with their state." }
+      - { name: keeps-policy, type: flag, doc: "The policy stays as it is when this entry is applied. From feature level 4." }
+      - { name: keeps-scheduler, type: flag, doc: The same for the scheduler. }
 
   - name: vn-done
     doc: Entry - what the leader's replica answered; a replica that answers otherwise is rebuilt.

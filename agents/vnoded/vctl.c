@@ -11,6 +11,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log_ctl.h>
+#include <common/env/level.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/hctl.h>
 #include <vnode/lifecycle/registry.h>
@@ -197,6 +198,10 @@ static void change(struct vnoded *d, struct control_client *client,
 	}
 	entry.policy = m->has_policy ? m->policy : a->policy;
 	entry.scheduler = m->has_scheduler ? m->scheduler : a->scheduler;
+	if (feature_level_reached(vnoded_env(d), FEATURE_LEVEL_0_5)) {
+		entry.keeps_policy = !m->has_policy;
+		entry.keeps_scheduler = !m->has_scheduler;
+	}
 	entry.has_fresh_entropy = fresh != NULL;
 	entry.fresh_entropy = fresh && *fresh;
 	obstacle = vnode_switch_obstacle(r->core, &entry);

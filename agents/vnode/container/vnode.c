@@ -194,13 +194,22 @@ static void apply_request(struct vnode *v, const struct vnode_entry *e,
 	v->stats.requests++;
 }
 
-static void apply_switch(struct vnode *v, const struct vnode_entry *e,
-			 const struct wire_vn_switch *m)
+/* The entry is kept with the values that it leaves unchanged, which the host needs too. */
+static void apply_switch(struct vnode *v, const struct vnode_entry *e, struct wire_vn_switch *m)
 {
+	uint8_t memory[WIRE_VN_SWITCH_SIZE_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+	struct vnode_entry complete = *e;
+
+	m->policy = m->keeps_policy ? v->about.policy : m->policy;
+	m->scheduler = m->keeps_scheduler ? v->about.scheduler : m->scheduler;
+	m->keeps_policy = m->keeps_scheduler = false;
 	if (m->scheduler >= VSCHED_COUNT || m->policy > WIRE_VN_POLICY_HOT ||
 	    vnode_switch_obstacle(v, m))
 		return;
-	kept_add(v, e, WIRE_VN_SWITCH);
+	xassert(!wire_vn_switch_encode(m, &b));
+	complete.data = buf_bytes(&b);
+	kept_add(v, &complete, WIRE_VN_SWITCH);
 	v->about.scheduler = m->scheduler;
 	v->about.policy = m->policy;
 	if (m->has_fresh_entropy) {

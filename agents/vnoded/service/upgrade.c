@@ -15,6 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <common/env/level.h>
 #include <grid/desired/machines.h>
 
 #include "files.h"
@@ -123,6 +124,8 @@ static void order_switch(struct upgrade *u, const char *file)
 		return;
 	entry.policy = a->policy;
 	entry.scheduler = a->scheduler;
+	entry.keeps_policy = entry.keeps_scheduler =
+		feature_level_reached(vnoded_env(u->r->d), FEATURE_LEVEL_0_5);
 	err = wire_vn_switch_encode(&entry, &b);
 	xassert(!err);
 	q.args = buf_bytes(&b);

@@ -251,6 +251,21 @@ static void test_noop_passes_each_switch(void **state)
 	end();
 }
 
+static void test_overlapping_switches_both_count(void **state)
+{
+	begin_revised(WIRE_VN_POLICY_ACTIVE);
+	assert_true(APPLY(vn_switch, .scheduler = VSCHED_PDS, .policy = WIRE_VN_POLICY_ACTIVE,
+			  .keeps_policy = true));
+	assert_true(APPLY(vn_switch, .scheduler = VSCHED_SAT, .policy = WIRE_VN_POLICY_SEMI_ACTIVE,
+			  .keeps_scheduler = true));
+	assert_int_equal(vnode_about(w.v)->scheduler, VSCHED_PDS);
+	assert_int_equal(w.v->host.scheduler, VSCHED_PDS);
+	assert_true(APPLY(vn_switch, .scheduler = VSCHED_MAT, .policy = WIRE_VN_POLICY_ACTIVE,
+			  .keeps_policy = true));
+	assert_int_equal(vnode_about(w.v)->policy, WIRE_VN_POLICY_SEMI_ACTIVE);
+	end();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -259,6 +274,7 @@ int main(void)
 		cmocka_unit_test(test_noop_passes_switch_to_hot),
 		cmocka_unit_test(test_late_noop_keeps_its_place),
 		cmocka_unit_test(test_noop_passes_each_switch),
+		cmocka_unit_test(test_overlapping_switches_both_count),
 		cmocka_unit_test(test_fresh_entropy_needs_hot),
 		cmocka_unit_test(test_replay_keeps_fixed_entropy),
 		cmocka_unit_test(test_restarted_service_gets_new_host),
