@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: deploy
 protocol: xos-wire
-stored: [deploy-entry, deploy-spec, deploy-tombstone, deploy-secret-trial, deploy-data, deploy-info]
+stored: [deploy-entry, deploy-spec, deploy-definition, deploy-tombstone, deploy-secret-trial, deploy-data, deploy-info]
 type-base: 0x2300
 doc: >-
   The life cycle of virtual nodes. Messages with a seq travel on the control socket of vnoded, the
   others between agents.
-imports: [vnhost, vnode]
+imports: [vnhost, vnode, volume]
 
 definitions:
   - name: deploy-where-max
@@ -51,6 +51,15 @@ attribute-sets:
     attributes:
       - { name: replicas, type: u32, required: true, checks: {max: 7}, doc: Number of replicas to maintain. }
       - { name: where, type: string, max-len: deploy-where-max, required: true, doc: Query that selects their machines. }
+
+  - name: deploy-definition
+    doc: The value of an entry of kind secret-program or secret-service. The entry has the name of the virtual node.
+    attributes:
+      - { name: program, type: binary, max-len: vol-meta-max, doc: "A prog-spec, without its trial and the place of its image." }
+      - { name: size, type: u64, doc: Bytes of the program's volume. }
+      - { name: service, type: nest, nested-attributes: vn-about, doc: A service. }
+      - { name: placement, type: nest, nested-attributes: deploy-spec, required: true, doc: With 0 replicas if they are placed by hand. }
+      - { name: operation, type: u64, doc: "The operation that has stored it, and puts it in force." }
 
   - name: deploy-kept
     doc: What brings a deleted virtual node back.

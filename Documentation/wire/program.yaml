@@ -140,7 +140,7 @@ messages:
       - { name: cpu, type: u32, doc: CPU limit in thousandths of a CPU. }
       - { name: stopped, type: flag, doc: It is not to run. }
       - { name: nosync, type: flag, doc: Its output does not wait for a sync of the volume. }
-      - { name: fallback, type: binary, max-len: vol-meta-max, doc: The prog-spec to which the primary returns if this one does not start. }
+      - { name: fallback, type: binary, max-len: vol-meta-max, doc: "The prog-spec to which the primary returns if this one does not start. If it is empty, the program is then deleted." }
       - { name: confirms, type: u64, doc: "This version only drops the fallback of that one, and restarts nothing." }
       - { name: undone, type: binary, max-len: prog-text-max, doc: Why the primary has returned to this prog-spec. }
       - { name: tried, type: u32, doc: With confirms or undone - the CRC-32C of the previous version. }
@@ -154,6 +154,7 @@ messages:
       - { name: shared-tmp, type: flag, doc: It gets the machine's temporary directories. }
       - { name: local-ports, type: string, max-len: prog-text-max, doc: "Ports that it reaches on the machine's loopback: numbers with commas, or all." }
       - { name: volatile-files, type: flag, doc: "It may create files in the private copies of the machine's directories, and in a HOME without a volume." }
+      - { name: migrated, type: u32, doc: "The options that it has only because of the migration to format 2, as bits of enum spec_migrated." }
 
   - name: prog-request
     doc: Control request, answered by vctl-reply. With an error, the reply's data is a text. With here, the body may be a prog-spec; the reply is the address at which this machine would listen for it.

@@ -86,6 +86,7 @@ messages:
       - { name: group, type: u64, doc: Fail with EIDRM if another group has the name. }
       - { name: force, type: flag, doc: Delete it although no majority of its voters responds. }
       - { name: purge, type: flag, doc: Erase the replicas at once. }
+      - { name: version, type: u64, doc: Fail with EBUSY if it is a program whose definition has a later version. }
 
   - name: vctl-session
     doc: Begin a session. Answered by vctl-reply, whose index is the session.

@@ -372,6 +372,12 @@ static void forget(struct vnoded *d, struct control_client *client,
 		control_done(client, m->seq, -EIDRM, VNODED_REPLACED);
 		return;
 	}
+	if (r && r->program && m->has_version &&
+	    volume_state(program_volume(r->program))->config.version > m->version) {
+		control_done(client, m->seq, -EBUSY,
+			     "another command has changed the program meanwhile, so it is kept");
+		return;
+	}
 	audit(d, client,
 	      m->everywhere ? "delete virtual node" : "delete the replica of virtual node",
 	      m->name);

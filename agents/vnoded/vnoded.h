@@ -9,6 +9,7 @@
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
 #include <common/daemon/dispatch.h>
+#include <grid/desired/definition.h>
 #include <vnode/lifecycle/core/reconcile.h>
 #include <vnode/order/backup.h>
 #include <vnode/order/order.h>
@@ -94,6 +95,7 @@ struct http_server;
  * @trial: of another file of the service, NULL for none
  * @upgrade: that this replica coordinates, or NULL
  * @grid: its name and placement
+ * @drift: since when its entry in the desired state lacks its definition
  * @removal: the virtual node is being deleted, NULL: not
  * @uploader: ticket of the call whose long arguments are being appended, if it still exists
  * @exporting: a snapshot is handed to the log
@@ -133,6 +135,7 @@ struct replica {
 	struct trial *trial;
 	struct upgrade *upgrade;
 	struct replica_grid grid;
+	struct definition_drift drift;
 	struct removal *removal;
 	uint64_t uploader;
 	bool exporting;

@@ -52,6 +52,7 @@
 #include <node/node.h>
 #include <node/node_lookup.h>
 #include "publish.h"
+#include "replica_count.h"
 #include "tls_names.h"
 #include "site_certificates.h"
 #include "syskeys_file.h"
@@ -107,6 +108,7 @@ struct xosd {
 	struct site_certificates site_certificates;
 	struct operations operations;
 	struct duties duties;
+	struct replica_count replica_count;
 	struct requests requests;
 	struct identity identity;
 	gid_t socket_group;
@@ -633,6 +635,8 @@ static int setup_operations(struct xosd *x)
 				     .operations = &x->operations,
 				     .data_dir = x->config.agent.data_dir };
 	duties_start(&x->duties);
+	replica_count_start(&x->replica_count, env_uv_env(x->agent.env), x->agent.desired,
+			    node_ring(x->node));
 	return err ? agent_fail_errno(WORKER_PROGRAM, err) : 0;
 }
 
@@ -717,6 +721,7 @@ static void teardown(struct xosd *x)
 	if (x->control)
 		requests_exit(&x->requests);
 	duties_stop(&x->duties);
+	replica_count_stop(&x->replica_count);
 	operations_stop(&x->operations);
 	worker_close(&x->worker);
 	control_server_destroy(x->control);

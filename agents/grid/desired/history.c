@@ -56,10 +56,13 @@ struct wire_history_change history_latest(const struct desired_state *s, const c
 	return latest;
 }
 
-static bool is_recorded(const char *kind, const struct wire_history_record *author)
+static bool is_recorded(const char *kind, bool exists, const struct wire_history_record *author)
 {
 	const struct desired_kind *k = desired_kind_find(kind);
 
+	/* There was a count before. The author has a note with both. */
+	if (k->class == KIND_DEFINITION)
+		return exists || strcmp(kind, DESIRED_REPLICAS);
 	return (k->class == KIND_WANTED || k->class == KIND_MAINTENANCE) &&
 	       (author->person.len || !k->derived);
 }
@@ -72,7 +75,8 @@ static struct wire_history_change change_of(const struct desired_change *c,
 					 .has_before = e,
 					 .has_after = !c->remove };
 
-	if (bytes_has_prefix(h.kind, bytes_str(DESIRED_SECRET)))
+	if (bytes_has_prefix(h.kind, bytes_str(DESIRED_SECRET)) &&
+	    desired_kind_find(c->kind)->class != KIND_DEFINITION)
 		return h;
 	if (e)
 		h.before = e->value;
@@ -94,7 +98,7 @@ int history_encode(const struct desired_state *s, const struct desired_change *c
 		const struct desired_entry *e = desired_find(s, c->kind, c->name);
 		bool undo = !c->remove && !strcmp(c->kind, DESIRED_UNDO);
 
-		if (desired_change_alters(c, e) && (undo || is_recorded(c->kind, &r)))
+		if (desired_change_alters(c, e) && (undo || is_recorded(c->kind, e, &r)))
 			v[count++] = change_of(c, undo ? NULL : e);
 	}
 	while (wire_history_change_list_next(&r.changes, &pos, &v[count]))
@@ -113,8 +117,7 @@ int history_encode(const struct desired_state *s, const struct desired_change *c
 
 const char *history_label(const char *kind)
 {
-	/* The replica count is no entry, but occurs in records. */
-	return strcmp(kind, "replicas") ? desired_kind_find(kind)->label ?: kind : "setting";
+	return desired_kind_find(kind)->label ?: kind;
 }
 
 const char *history_verb(bool before, bool after)

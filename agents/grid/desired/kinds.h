@@ -23,11 +23,18 @@
 #define DESIRED_FILE_SECTION "file-section"
 /* By public key: the keys that encrypt the secrets in backups. */
 #define DESIRED_BACKUP_KEY   DESIRED_SECRET "backup-key"
+/* By name: the definitions of virtual nodes (definition.h). They can have passwords. */
+#define DESIRED_PROGRAM	     DESIRED_SECRET "program"
+#define DESIRED_SERVICE	     DESIRED_SECRET "service"
+/* The replica count as text, once it has been changed. The history does not record the first value. */
+#define DESIRED_REPLICAS     "replicas"
 
 /**
  * enum kind_class - who writes the entries of a kind, and what becomes of them
  * @KIND_UNKNOWN: no kind of this release
  * @KIND_WANTED: configuration, which is recorded in the history, exported and restored
+ * @KIND_DEFINITION: configuration that is in force elsewhere, in a group's log or in the ring. The agents
+ *	there keep the entry true. It is recorded with its values and exported, but returns only with its data
  * @KIND_RENEWED: the grid maintains it by itself. It has no history, and a restore only adds missing entries
  * @KIND_MAINTENANCE: the state of a machine, which is recorded but is no configuration
  * @KIND_OBSERVED: a report or a lock. An old value would be false
@@ -36,6 +43,7 @@
 enum kind_class {
 	KIND_UNKNOWN,
 	KIND_WANTED,
+	KIND_DEFINITION,
 	KIND_RENEWED,
 	KIND_MAINTENANCE,
 	KIND_OBSERVED,
@@ -91,7 +99,7 @@ static inline bool desired_kind_renewed(const char *kind)
 	return desired_kind_find(kind)->class == KIND_RENEWED;
 }
 
-/* May the kind be exported and restored? */
+/* May the kind be restored? */
 static inline bool desired_kind_wanted(const char *kind)
 {
 	return desired_kind_find(kind)->class == KIND_WANTED || desired_kind_renewed(kind);

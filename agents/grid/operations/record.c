@@ -46,6 +46,13 @@ bool operation_find(const struct desired_state *s, uint64_t id, struct operation
 	return e && operation_decode(e, out);
 }
 
+bool operation_is_active(const struct desired_state *s, uint64_t id)
+{
+	struct operation op;
+
+	return operation_find(s, id, &op) && operation_excludes(op.r.state, op.r.duty);
+}
+
 bool operation_next(const struct desired_state *s, struct operation *op)
 {
 	desired_for_each(e, s, OPERATION_KIND) {

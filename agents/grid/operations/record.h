@@ -50,6 +50,8 @@ uint64_t operation_last_id(const struct desired_state *s);
 [[nodiscard]] bool operation_decode(const struct desired_entry *e, struct operation *out);
 [[nodiscard]] bool operation_find(const struct desired_state *s, uint64_t id,
 				  struct operation *out);
+/* May the operation @id still change the grid? */
+bool operation_is_active(const struct desired_state *s, uint64_t id);
 /* Advance @op, which is zeroed at first, to the next operation. Return: false after the last. */
 [[nodiscard]] bool operation_next(const struct desired_state *s, struct operation *op);
 

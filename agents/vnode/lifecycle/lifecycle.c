@@ -56,6 +56,7 @@ static void poll_replicas(void *ctx)
 	reconciler_poll(d->lifecycle->reconciler);
 	files_poll(d);
 	programs_poll(d);
+	definitions_poll(d);
 }
 
 static bool next_replica(void *ctx, struct reconcile_group *g)
@@ -165,6 +166,7 @@ void lifecycle_end(struct vnoded *d)
 	env_timer_cancel(vnoded_env(d), &l->timer);
 	desired_unwatch(&l->watch);
 	desired_update_cancel(&l->absence.update);
+	desired_update_cancel(&l->definitions.update);
 	desired_update_cancel(&d->programs.vip_update);
 	desired_update_cancel(&d->programs.claim_update);
 	desired_update_cancel(&d->programs.secret_update);

@@ -29,6 +29,18 @@ struct absence {
 };
 
 /**
+ * struct definitions - private to definitions.c
+ * @update: one runs at a time
+ * @next_ns: nothing is compared before then
+ * @orphans: of the entries whose virtual nodes do not exist
+ */
+struct definitions {
+	struct desired_update update;
+	uint64_t next_ns;
+	struct definition_drift orphans;
+};
+
+/**
  * struct lifecycle - the operations in progress
  * @surveys: see survey.h
  * @claims: see names.h
@@ -42,6 +54,7 @@ struct absence {
  * @reconciler: see core/reconcile.h
  * @contest: its claim
  * @absence: see absence.c
+ * @definitions: see definitions.c
  * @watch: reports whether a drained machine can stop
  * @timer: polls the replicas
  */
@@ -58,6 +71,7 @@ struct lifecycle {
 	struct reconciler *reconciler;
 	struct name_claim *contest;
 	struct absence absence;
+	struct definitions definitions;
 	struct desired_watch watch;
 	struct env_timer timer;
 };
@@ -112,6 +126,10 @@ void undeletions_end(struct vnoded *d);
 void absence_poll(struct vnoded *d);
 /* Must @r delay its responses, because its virtual node may have been deleted? */
 bool absence_holds(struct replica *r);
+
+/* --- definitions.c ---------------------------------------------------------------------- */
+
+void definitions_poll(struct vnoded *d);
 
 /* --- drain.c ---------------------------------------------------------------------------- */
 

@@ -66,6 +66,8 @@ static void op_changed(void *ctx)
 
 	if (p->version != config->version)
 		load_spec(p, config);
+	if (!volume_state(p->volume)->term)
+		p->standby_ns = env_now(p->env);
 	lease_timer_update(p);
 	supervisor_step(p);
 	device_resume(p->instance.device);
@@ -248,6 +250,11 @@ enum order_status replica_drop(struct vnoded *d, uint64_t id)
 struct volume *program_volume(const struct program *p)
 {
 	return p->volume;
+}
+
+const struct wire_prog_spec *program_spec(const struct program *p)
+{
+	return p->version ? &p->spec : nullptr;
 }
 
 void programs_prepare(struct vnoded *d)

@@ -29,6 +29,9 @@ struct vnoded;
 	  "Starts of programs that missed their deadline.");                                      \
 	X(changes_undone, "program_changes_undone",                                               \
 	  "Changes of programs that did not start and were undone.");                             \
+	X(abandoned, "program_creations_undone",                                                  \
+	  "Times that this machine began to delete a new program that was unfinished or did not " \
+	  "start.");                                                                              \
 	X(claims_refused, "program_claims_refused",                                               \
 	  "Times that this machine refused a program a port, memory or CPUs.");                   \
 	X(images_full, "program_images_full",                                                     \
@@ -138,6 +141,14 @@ enum order_status replica_transfer(struct replica *r, uint64_t tag);
 
 /* Delete a replica that is not open, and its image. Return: as order_group_drop(). */
 enum order_status replica_drop(struct vnoded *d, uint64_t id);
+
+/* Its definition; NULL while it has none. */
+const struct wire_prog_spec *program_spec(const struct program *p);
+/*
+ * At the primary: is it a new program whose volume stays unfinished, or that has not started? The
+ * caller then deletes it, so it accepts no definition for a while.
+ */
+bool program_give_up(struct program *p);
 
 /* Does it have processes here? */
 bool program_active(const struct program *p);

@@ -93,6 +93,7 @@ struct readiness {
  * @bytes: device_transferred() at that time
  * @timeouts: starts of this configuration that have missed their deadline here
  * @propose_ns: the end of a trial is not proposed again before then
+ * @failed_ns: when the trial of a new program failed, or 0
  */
 struct startup {
 	uint64_t progress_ns;
@@ -100,6 +101,7 @@ struct startup {
 	uint64_t bytes;
 	uint32_t timeouts;
 	uint64_t propose_ns;
+	uint64_t failed_ns;
 };
 
 /**
@@ -158,6 +160,10 @@ struct program {
 	uint64_t secret_recorded;
 	/* Until then its claim may have the ports of a change that is not applied yet. */
 	uint64_t requested_until_ns;
+	/* When it last was not the primary. */
+	uint64_t standby_ns;
+	/* Until then its deletion may be on its way to the store. */
+	uint64_t deleting_until_ns;
 	struct readiness readiness;
 	struct program_log log;
 	uint64_t checkpoint_ns;

@@ -128,6 +128,8 @@ static struct wire_vn_answer configure(struct program *p, const struct wire_vol_
 	if (m->version + 1 == p->version && p->spec.has_tried &&
 	    p->spec.tried == crc32c(0, m->meta.data, m->meta.len))
 		return done;
+	if (env_now(p->env) < p->deleting_until_ns)
+		return refuse(ENOENT, "its creation has failed, so it is being deleted");
 	if (m->version != now->version + 1)
 		return refuse(EBUSY,
 			      "another command has changed the program meanwhile; try again");

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include <common/base/crc32c.h>
+#include <common/base/minmax.h>
 #include <common/daemon/log.h>
 
 #include "device.h"
@@ -15,6 +16,11 @@
 #define PROGRESS_BYTES	      8192ULL
 #define TIMEOUT_DOUBLINGS_MAX 6
 #define PROPOSE_AGAIN_NS      (500 * ENV_MS)
+
+/* A new program that has failed stays this long, so that its command can read the output. */
+constexpr uint64_t FAILED_NS = 10 * ENV_SEC;
+/* Longer than an update of the desired state. */
+constexpr uint64_t DELETING_NS = 15 * ENV_SEC;
 
 void startup_begin(struct program *p)
 {
@@ -40,7 +46,7 @@ static void check_deadline(struct program *p, uint64_t now)
 		s->bytes = bytes;
 	}
 	if (now - s->progress_ns < timeout && (elapsed < SPEC_TRIAL_TIMEOUTS * timeout ||
-					       !(p->spec.has_fallback || secret_on_trial(p))))
+					       !(p->spec.fallback.len || secret_on_trial(p))))
 		return;
 	if (p->spec.port)
 		snprintf(goal, sizeof(goal), "listen on port %u", p->spec.port);
@@ -63,7 +69,10 @@ static void end_trial(struct program *p, const char *failure)
 	struct buf b = buf_of(memory, sizeof(memory));
 	struct wire_prog_spec spec = p->spec;
 
-	if (failure && wire_prog_spec_decode(p->spec.fallback, &spec))
+	if (failure && !p->spec.fallback.len)
+		p->startup.failed_ns = p->startup.failed_ns ?: env_now(p->env);
+	if ((failure && wire_prog_spec_decode(p->spec.fallback, &spec)) ||
+	    env_now(p->env) < p->deleting_until_ns)
 		return;
 	spec.has_fallback = false;
 	spec.has_confirms = !failure;
@@ -89,6 +98,23 @@ bool startup_undoing(const struct program *p)
 {
 	return p->spec.has_fallback && p->supervisor.state == WIRE_PROG_STATE_FAILED &&
 	       !instance_outdated(p);
+}
+
+bool program_give_up(struct program *p)
+{
+	const uint64_t now = env_now(p->env), failed_ns = p->startup.failed_ns;
+	bool unfinished = !p->version &&
+			  now - max_u64(p->supervisor.since_ns, p->standby_ns) > ANNEX_ABANDONED_NS;
+	bool failed = p->spec.has_fallback && !p->spec.fallback.len && failed_ns > p->standby_ns &&
+		      now - failed_ns > FAILED_NS;
+
+	if (now < p->requested_until_ns || !(unfinished || failed))
+		return false;
+	log_say(ENV_WARN, "%s: deleting the new program, because %s", replica_name(p->replica),
+		failed ? "it does not start" : "its volume gets no more data");
+	p->d->programs.stats.abandoned++;
+	p->deleting_until_ns = now + DELETING_NS;
+	return true;
 }
 
 bool startup_proven(const struct program *p)

@@ -45,10 +45,14 @@ run_fail_with 'program app: .*cannot execute' "a program that does not start is 
 # Each lseek() of this command takes 0.3 s, so it fills its volume for minutes.
 mkdir large
 head -c 40M /dev/zero | tr '\0' x >large/file
-ASAN_OPTIONS=detect_leaks=0 spawn strace -D -o trace -e trace=lseek -e inject=lseek:delay_enter=300ms \
-	"$XOS_BIN/xosctl" -r "$g/1/run" vnode run app data "$XOS_TMP/srv/app" from large size 64M port 80 -- true >stalled.out 2>&1
-stalled=$!
-wait_until 120 grep -qs SEEK_DATA trace || bail "the upload does not begin: $(cat stalled.out)"
+stall() { # name
+	rm -f trace
+	ASAN_OPTIONS=detect_leaks=0 spawn strace -D -o trace -e trace=lseek -e inject=lseek:delay_enter=300ms \
+		"$XOS_BIN/xosctl" -r "$g/1/run" vnode run "$1" data "$XOS_TMP/srv/$1" from large size 64M port 80 -- true >stalled.out 2>&1
+	stalled=$!
+	wait_until 120 grep -qs SEEK_DATA trace || bail "the upload does not begin: $(cat stalled.out)"
+}
+stall app
 run_fail_with 'another command is creating' "a volume that is being filled is left alone" ctl 0 apply site/grid.yaml
 kill -STOP $stalled
 crash() { kill -KILL "$(pgrep -P "$(pgrep -P "$(pgrep -P "$(cat "$g/0/pid")")")")"; } # the job of the worker
@@ -71,9 +75,13 @@ is "$(inside 'echo $MODE $PASSWORD $(cat greeting); echo kept >note')" "022 firs
 is "$(inside 'echo "$PLAIN"')" '${A}:$PATH:$6$s$AB/c' "an escaped reference and a password hash are text"
 first=$(ctl 2 -j history last 1 | jq '.[0].version')
 rm -r site/initial
-is "$(ctl 2 apply site/grid.yaml)" "No changes." "omitting 'listen' changes nothing, and 'from' is not needed again"
+matches "$(ctl 2 diff site/grid.yaml)" 'app \(restarts\).*listen: 900 -> off' "omitting 'listen' closes the port"
+echo '    listen: 900' >>site/grid.yaml
+is "$(ctl 2 apply site/grid.yaml)" "No changes." "'from' is not needed again"
 ctl 1 export >first.yaml
 is "$(ctl 2 apply - prune <first.yaml)" "No changes." "an export equals the grid"
+stall unfinished
+stop $stalled KILL
 
 matches "$(ctl 2 secret set db <<<second-value)" 'app restarted' "a new secret restarts the program"
 is "$(inside 'echo $PASSWORD')" second-value "with its value"
@@ -93,7 +101,9 @@ interrupt() { # command to run first
 }
 interrupt true
 holds "a bad change is undone although apply was killed" wait_until 120 program_is 0 app '.state == "running" and .command[0] != "sh"'
-is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 history | grep -c later)" "No changes. 0" "steps that never began are not recorded"
+is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 export)" "No changes. $(cat first.yaml)" "the entries are put back, also that of a step that never began"
+is "$(ctl 0 -j history | jq -c '[.[].changes | select(any(.name == "later")) | map(.action + " " + .name) | sort]')" \
+	'[["added later","changed app"],["changed app","removed later"]]' "the history has the file as one transaction, and its undo"
 interrupt crash
 # The copy of another machine may still end with the previous operation, which has failed too.
 id=$(ctl 0 -j operation | jq -r '.[-1].id')
@@ -101,7 +111,19 @@ has_failed() { ctl "$1" -j operation | jq_true ".[-1] | (.id | tostring) == \"$i
 holds "the next job reports the failure of that step" wait_until 120 has_failed 1
 wait_until 120 has_failed 2
 matches "$(ctl 2 operation | tail -n 2)" 'failed .program app.*does not start' "on every machine"
-is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 history | grep -c later)" "No changes. 0" "and begins no other"
+is "$(ctl 0 apply site/grid.yaml 2>/dev/null) $(ctl 0 vnode show all | grep -c later)" "No changes. 0" "and begins no other"
+# No later command records these changes.
+abandon() { # name, command
+	rm -f go
+	spawn "$XOS_BIN/xosctl" -r "$g/0/run" vnode "$2" "$1" -- sh -c "until [ -e $XOS_TMP/go ]; do sleep 0.1; done; false" >killed.out 2>&1
+	wait_until 120 eval 'ctl 1 export | grep until'
+	stop $! KILL
+	touch go
+}
+as_before() { [ "$(ctl 1 export)" = "$(cat first.yaml)" ]; }
+abandon app restart
+holds "the leader puts the entry back after a killed 'vnode restart'" wait_until 60 as_before
+matches "$(ctl 1 history last 1)" 'an agent.*program app.*until.* -> /usr/bin/python3' "which the history shows"
 matches "$(edited apply s/python3/absent/ 2>&1; echo $?)" $'previous command.*\nCorrect the cause.*2$' "a change that fails is undone, and no other one is claimed"
 matches "$(ctl 1 history last 2)" 'absent.* -> /usr/bin/python3' "also in the history"
 run_fail_with 'are fixed' "an option that cannot change is refused" edited apply 's/replicas: 2/config: x/'
@@ -119,16 +141,18 @@ ctl 2 export version "$first" | sed '/ service: /a\    untried: yes' >earlier.ya
 holds "an earlier version is applied" ctl 0 apply earlier.yaml
 is "$(ctl 1 export)" "$(cat first.yaml)" "and restores both definitions"
 
+is_gone() { ! ctl 0 vnode show all | grep "^$1"; }
+holds "the grid deletes the unfinished volume of a killed 'vnode run'" wait_until 120 is_gone unfinished
 matches "$(ctl 0 apply - prune <<<'{}')" 'app holds data.*sum holds data' "prune names what it keeps"
 is "$(inside 'cat note')" kept "and the data is there"
 kill -STOP "$(cat "$g/1/vnoded.pid")" "$(cat "$g/2/vnoded.pid")"
-exports_recorded() { ctl 0 -w 2000 export >last.yaml 2>warning && grep 'app .*from the history' warning; }
-holds "export works while a virtual node has no leader" wait_until 60 exports_recorded
+holds "a virtual node loses its leader" wait_until 60 eval "ctl 0 -w 2000 vnode status app here | grep 'no replica leads'"
+is "$(ctl 0 export)" "$(cat first.yaml)" "export works meanwhile"
+holds "and so does diff" ctl 0 diff first.yaml
 holds "so do its logs" wait_until 60 ctl 0 -w 2000 vnode logs app
 kill -CONT "$(cat "$g/1/vnoded.pid")" "$(cat "$g/2/vnoded.pid")"
-is "$(cat last.yaml)" "$(cat first.yaml)" "and has its definition"
 mkdir only-xosd && ln -s "$g/0/run/xosd.sock" only-xosd
-run_fail_with vnoded "but fails without the local vnoded" xosctl -r only-xosd export
+is "$(xosctl -r only-xosd export)" "$(cat first.yaml)" "export needs no vnoded"
 wait_until 120 program_whole 0 app
 ctl 0 vnode backup app app.backup
 run_fail_with 'is a backup of app' "its backup does not replace another virtual node" ctl 0 vnode restore sum app.backup replace
@@ -140,6 +164,9 @@ XOS_NO_QUESTIONS='' SHELL=/bin/sh run_fail_with 'deletes copies.*cancelled' "a t
 	script -qec "$XOS_BIN/xosctl -r $g/0/run apply replicas.yaml" /dev/null <<<n
 holds "a file changes the replica count" ctl 0 apply replicas.yaml
 is "$(ctl 0 config get grid.replicas) $(ctl 0 apply replicas.yaml)" "1 No changes." "once"
+matches "$(ctl 0 history last 1)" 'apply.*setting grid.replicas.*3 -> 1' "with one record"
+run_fail_with 'join more machines' "a count that does not fit is refused" ctl 0 apply - <<<'settings: {grid.replicas: 5}'
+matches "$(ctl 0 history last 1)" 'grid.replicas.*5 -> 1' "and its entry is put back"
 
 chosen() { ctl 0 apply - <<<"services: {dice: {service: $PWD/site/sum.so, replicas: 1$1}}"; }
 holds "a service needs no choice of its entropy" chosen ''

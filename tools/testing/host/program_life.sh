@@ -103,6 +103,10 @@ for i in 0 1 2; do
 done
 wait "${racers[@]}"
 is "$(ctl 0 export | grep -c 'RACER[012]')" 3 "concurrent changes of a program's options all take effect"
+risky=(listen 3000 source local shared-tmp shared-parents volatile-files local-ports all)
+ctl 0 vnode restart twin stopped "${risky[@]}" >/dev/null
+ctl 0 apply - <<<'programs: {twin: {command: ["true"], stopped: yes, port: 80}}' >/dev/null
+is "$(options twin)" "$(options plain)" "an option that the file lacks returns to its default"
 for name in plain twin; do ctl 0 vnode delete $name; done
 
 holds "a program with nosync starts" ctl 0 vnode run app data "$XOS_TMP/app" size 32M port 80 listen 2000 nosync -- \
@@ -121,8 +125,7 @@ holds "which a returning replica fetches" wait_until 120 has_output $old
 wait_until 120 program_whole 0 app
 wait_until 120 ctl 0 key put probe 1
 wait_until 60 vnodeds_found 1 3
-matches "$(ctl 0 export | grep -v nosync | ctl 0 diff - 2>&1)" "app keeps 'nosync'" "a file that lacks nosync is told so"
-matches "$(ctl 0 export | sed 's/nosync: .*/nosync: no/' | ctl 0 diff -)" 'restarts.*nosync' "and can remove it"
+matches "$(ctl 0 export | grep -v nosync | ctl 0 diff -)" 'restarts.*nosync' "a file that lacks nosync removes it"
 matches "$(ctl 0 export | sed 's/source: client/source: local/' | ctl 0 diff -)" 'source.*local' "a file can choose 'source local'"
 
 ctl 0 vnode backup app saved >/dev/null

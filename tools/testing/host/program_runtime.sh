@@ -102,8 +102,7 @@ inside 'cat kept key >../beside' old
 is "$(xargs <home/lib/beside)" "1 second" "new options keep that view"
 ctl 0 export >grid.yaml
 run_ok "export shows the option" grep 'shared-parents: .yes' grid.yaml
-run_ok "a grid file without it changes nothing" eval 'grep -v shared-parents grid.yaml | ctl 0 diff -'
-holds "a grid file can remove it" eval 'sed "s/shared-parents: .*/shared-parents: no/" grid.yaml | ctl 0 apply -'
+holds "a grid file without it removes it" eval 'grep -v shared-parents grid.yaml | ctl 0 apply -'
 run_fail_with 'denied' "the directories are then private" inside 'touch ../private' old
 ctl 0 vnode delete old >/dev/null
 holds "a program with only a volume and a port runs" ctl 0 vnode run plain data "$XOS_TMP/home/lib/data" size 32M replicas 1 \

@@ -51,11 +51,14 @@ stop $! KILL
 holds "a killed export stops copying" wait_until 30 flock -n copying true
 holds "and leaves no temporary directory" wait_until 30 rmdir export.tmp
 
-spawn "${command[@]}" run deaf port 80 listen off start-timeout 600 -- sh -c 'echo waiting; exec sleep 999' >run.out 2>&1
+spawn "${command[@]}" run deaf port 80 -- sh -c "echo waiting; until [ -e $XOS_TMP/go ]; do sleep 0.2; done" >run.out 2>&1
 wait_until 120 eval 'vnode logs deaf | grep waiting'
 stop $!
-matches "$? $(cat run.out)" '^143 .*the program is kept' "an interrupted run reports what it leaves"
-for name in deaf app sum; do vnode delete $name; done
+matches "$? $(cat run.out)" '^143 .*the grid deletes the program if' "an interrupted run reports what follows"
+touch go
+is_deleted() { vnode deleted | grep ^deaf && ! ctl 0 export | grep deaf && ctl 0 history last 1 | grep '^- program deaf'; }
+holds "the grid deletes the program that does not start, and its entry" wait_until 120 is_deleted
+for name in app sum; do vnode delete $name; done
 run_fail_with 'where: .*expected' "a restore reports a malformed query" vnode restore sum sum.backup where 'machine =='
 run_fail_with 'too few machines' "a restore under a free name checks its query too" \
 	vnode restore sum sum.backup where 'machine == absent'

@@ -29,7 +29,9 @@ static bool is_secret(const struct desired_entry *e)
 /* No restore uses these. The history and a result can quote an upload command's credentials. */
 static bool is_left_out(const struct desired_entry *e)
 {
-	return (is_secret(e) && desired_kind_observed(e->kind)) || is_kind(e, BACKUP_RESULT_KIND);
+	return (is_secret(e) && desired_kind_observed(e->kind)) ||
+	       desired_kind_find(e->kind)->class == KIND_DEFINITION ||
+	       is_kind(e, BACKUP_RESULT_KIND);
 }
 
 bool secret_is_withheld(const struct desired_entry *e)

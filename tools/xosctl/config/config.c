@@ -9,7 +9,6 @@
 #include "confirm.h"
 #include "desired.h"
 #include "gridfile/plan.h"
-#include "gridfile/record.h"
 #include "machines.h"
 #include "replicas.h"
 #include "validated.h"
@@ -215,19 +214,15 @@ static int read_change(struct args *args, struct config_update *u, bool remove)
 static int set_replicas(const struct config_update *u)
 {
 	struct replicas_state replicas = { 0 };
-	struct bytes before;
 	int status;
 
 	if (u->n > 1 || u->changes->remove)
 		return fail(
 			EXIT_SYNTAX,
 			"changing the replica count moves data, so it needs a command of its own: \"xosctl config set replicas N\"");
-	status = replicas_check((const char *)u->changes->value.data) ?: replicas_read(&replicas);
-	before = replicas_text(replicas.count);
-	status = status ?: replicas_change((const char *)u->changes->value.data, &replicas);
+	status = replicas_change((const char *)u->changes->value.data, &replicas);
 	if (status != EXIT_OK)
 		return status;
-	history_note(REPLICAS_KIND, REPLICAS_SETTING, &before, &u->changes->value);
 	print_open_array(NULL);
 	print_replicas(u->settings, &replicas, false);
 	print_close_array();

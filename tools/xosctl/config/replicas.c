@@ -6,9 +6,13 @@
 #include <time.h>
 
 #include <common/wire/generated/reconfigure.h>
+#include <grid/desired/kinds.h>
 
 #include "agent.h"
+#include "backup/grid_key.h"
 #include "cmd/text.h"
+#include "desired.h"
+#include "gridfile/record.h"
 #include "print.h"
 #include "scratch.h"
 
@@ -81,17 +85,52 @@ int replicas_check(const char *value)
 	return EXIT_OK;
 }
 
+int replicas_record(struct bytes before, uint8_t count)
+{
+	struct desired_change c = { DESIRED_REPLICAS, REPLICAS_SETTING,
+				    .value = replicas_text(count) };
+	const struct desired_entry *e;
+	const struct desired_state *s;
+	int status = desired_read_latest(&s);
+
+	if (status != EXIT_OK)
+		return status;
+	e = desired_find(s, c.kind, c.name);
+	if (bytes_eq(e ? e->value : before, c.value))
+		return EXIT_OK;
+	if (!e)
+		history_note(c.kind, c.name, &before, &c.value);
+	/* Release 0.4.0 would not keep the entry true. */
+	return grid_is_upgraded() ? desired_replace(s, &c, 1, nullptr) :
+				    desired_write(nullptr, 0, nullptr);
+}
+
+/* The change does not need the store. xosd corrects the entry if this fails. */
+static void try_to_record(uint8_t before, const struct replicas_state *now)
+{
+	const struct agent_probe probe = agent_probe_begin(RECORD_MS);
+	const uint32_t notes = record_count();
+
+	if (replicas_record(replicas_text(before), now->target ?: now->count))
+		record_keep(notes);
+	agent_probe_end(probe);
+}
+
 int replicas_change(const char *value, struct replicas_state *out)
 {
 	const struct timespec pause = { .tv_nsec = POLL_NS };
 	struct replicas_state shown = { 0 };
 	int count = value[0] - '0', status, before;
+	uint8_t was = replicas_count();
 
 	if (replicas_check(value))
 		return EXIT_SYNTAX;
 	status = AGENT_REQUEST(AGENT_XOSD, reconfigure_command, state_item, out,
 			       .replicas = (uint8_t)count, .has_replicas = true);
 	before = out->count;
+	if (status == EXIT_OK)
+		try_to_record(was, out);
+	was = out->target ?: out->count;
 	for (uint32_t polls = 1; status == EXIT_OK && out->target; polls++) {
 		if (polls % SHOW_POLLS == 0 && *out->text && strcmp(out->text, shown.text)) {
 			if (!*shown.text && out->count != count)
@@ -106,6 +145,7 @@ int replicas_change(const char *value, struct replicas_state *out)
 	}
 	if (status != EXIT_OK)
 		return status;
+	try_to_record(was, out);
 	if (out->count != count && out->count != before)
 		return fail(EXIT_REFUSED,
 			    "another command has changed the replica count to %u; try again",

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The setting grid.replicas. Its value is in the ring's state, not in the desired state. */
+/* The setting grid.replicas. The ring has the count that is in force, and the desired state an entry for it. */
 #ifndef _XOS_XOSCTL_CONFIG_REPLICAS_H
 #define _XOS_XOSCTL_CONFIG_REPLICAS_H
 
@@ -23,6 +23,9 @@ struct bytes replicas_text(uint8_t count);
 /* These report their error and return an exit status. */
 int replicas_read(struct replicas_state *out);
 int replicas_check(const char *value);
+
+/* Store @count in the entry, unless it is there. @before was in force until now. */
+int replicas_record(struct bytes before, uint8_t count);
 
 /* Wait for the end of the change, which continues if this program ends. */
 int replicas_change(const char *value, struct replicas_state *out);

@@ -72,7 +72,7 @@ static void print_plan(const struct plan *p)
 static int diff(struct args *args)
 {
 	struct job j = { .prune = false };
-	int status = begin(args, false, &j) ?: plan_make(j.file, j.prune, &j.plan);
+	int status = begin(args, false, &j) ?: plan_make(j.file, j.prune, PLAN_ENTRIES, &j.plan);
 
 	if (status != EXIT_OK)
 		return status;
@@ -139,7 +139,7 @@ static int try_plan(struct job *j, struct wire_operation_item *out)
 	int status;
 
 	inputs_reset(INPUTS_RECORDED);
-	status = await_others() ?: plan_make(j->file, j->prune, &j->plan);
+	status = await_others() ?: plan_make(j->file, j->prune, PLAN_IN_FORCE, &j->plan);
 	if (status == EXIT_OK && !print_options.json)
 		print_plan(&j->plan);
 	if (status != EXIT_OK || !plan_has_changes(&j->plan, false))

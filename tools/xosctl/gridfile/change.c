@@ -19,13 +19,21 @@ static const struct {
 	const char *kind;
 	void (*describe)(struct bytes value, struct fields *out);
 } kinds[] = {
-	{ SETTING_KIND, describe_text },    { REPLICAS_KIND, describe_text },
-	{ DESIRED_ISSUERS, describe_text }, { DESIRED_UNDO, describe_text },
-	{ DESIRED_USER, describe_user },    { DESIRED_CREDENTIAL, describe_credential },
-	{ RULES_KIND, describe_rules },	    { VIP_KIND, describe_vip },
-	{ SITE_KIND, describe_site },	    { PROGRAM_KIND, fields_decode },
-	{ SERVICE_KIND, fields_decode },    { BACKUP_SCHEDULE_KIND, describe_schedule },
+	{ SETTING_KIND, describe_text },
+	{ DESIRED_REPLICAS, describe_text },
+	{ DESIRED_ISSUERS, describe_text },
+	{ DESIRED_UNDO, describe_text },
+	{ DESIRED_USER, describe_user },
+	{ DESIRED_CREDENTIAL, describe_credential },
+	{ RULES_KIND, describe_rules },
+	{ VIP_KIND, describe_vip },
+	{ SITE_KIND, describe_site },
+	{ PROGRAM_KIND, fields_decode },
+	{ SERVICE_KIND, fields_decode },
+	{ BACKUP_SCHEDULE_KIND, describe_schedule },
 	{ DESIRED_CALL, describe_user },
+	{ DESIRED_PROGRAM, describe_definition },
+	{ DESIRED_SERVICE, describe_definition },
 };
 
 bool change_describe(const char *kind, struct bytes value, struct fields *out)

@@ -7,14 +7,12 @@
 
 #include "words.h"
 
-/* Kinds for what is stored outside the desired state. They occur only in plans and in the history. */
+/* Kinds that occur only in plans and in the history. */
 /* By name: the lines of its access rules. */
-#define RULES_KIND    "permissions"
-/* The replica count as text. */
-#define REPLICAS_KIND "replicas"
-/* By name: encoded fields; empty if they could not be read. */
-#define PROGRAM_KIND  "program"
-#define SERVICE_KIND  "service"
+#define RULES_KIND   "permissions"
+/* By name: the encoded fields of a definition, as release 0.4.0 recorded them; empty if it could not read them. */
+#define PROGRAM_KIND "program"
+#define SERVICE_KIND "service"
 
 /* Append the options of an entry. Return: false if its kind has none that may be shown. */
 bool change_describe(const char *kind, struct bytes value, struct fields *out);

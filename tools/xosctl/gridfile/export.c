@@ -18,16 +18,35 @@ struct overlay {
 	struct changes changes;
 	struct name_set named;
 	bool partial;
-	struct history history;
 };
 
 static void put(struct overlay *o, const char *kind, const char *name, struct bytes value,
 		bool exists)
 {
+	struct fields f = { .n = 0 };
+
+	/* The history has definitions in two forms. */
+	if (!strcmp(kind, DESIRED_PROGRAM) || !strcmp(kind, DESIRED_SERVICE)) {
+		describe_definition(value, &f);
+		kind = history_label(kind);
+		value = fields_encode(&f);
+	}
 	if (name_set_add(&o->named, scratch_printf("%s %s", kind, name)))
 		*SCRATCH_PUSH(&o->changes) = (struct desired_change){
 			.kind = kind, .name = name, .value = value, .remove = !exists
 		};
+}
+
+/* An agent adds the entry of a virtual node that exists already, as after an upgrade. */
+static void put_before(struct overlay *o, const struct wire_history_record *r,
+		       const struct wire_history_change *c)
+{
+	const char *kind = scratch_text(c->kind);
+	bool adopted = !r->person.len && !c->has_before &&
+		       desired_kind_find(kind)->class == KIND_DEFINITION;
+
+	put(o, kind, scratch_text(c->name), adopted ? c->after : c->before,
+	    adopted || c->has_before);
 }
 
 static int put_earlier(struct overlay *o, const struct desired_state *s, uint64_t version)
@@ -44,7 +63,7 @@ static int put_earlier(struct overlay *o, const struct desired_state *s, uint64_
 		for (size_t pos = 0;
 		     h.v[i].version > version &&
 		     wire_history_change_list_next(&h.v[i].record.changes, &pos, &c);)
-			put(o, scratch_text(c.kind), scratch_text(c.name), c.before, c.has_before);
+			put_before(o, &h.v[i].record, &c);
 	}
 	if (version >= oldest && version <= s->version)
 		return EXIT_OK;
@@ -54,61 +73,47 @@ static int put_earlier(struct overlay *o, const struct desired_state *s, uint64_
 		    oldest, s->version);
 }
 
-/* Return: the latest recorded value of an entry; empty if there is none. */
-static struct bytes recorded(const struct history *h, const char *kind, const char *name)
-{
-	struct wire_history_change c = {};
-
-	for (uint32_t i = 0; i < h->n && !history_find(&h->v[i].record, kind, name, &c);)
-		i++;
-	return c.after;
-}
-
 /* Leaving a virtual node out is safe, because "prune" never removes one. */
-static void put_recorded(struct overlay *o, const struct desired_state *s, const char *name)
+static void put_definitions(struct overlay *o, const struct desired_state *s)
 {
-	const char *kind;
-	struct bytes value;
+	struct deployed d;
 
-	if (!o->history.n)
-		history_read(s, 0, UINT32_MAX, &o->history);
-	kind = recorded(&o->history, PROGRAM_KIND, name).len ? PROGRAM_KIND : SERVICE_KIND;
-	value = recorded(&o->history, kind, name);
-	if (value.len)
-		put(o, kind, name, value, true);
-	else
-		o->partial = true;
-	fprintf(stderr,
-		"Warning: %s does not report its definition, so it is %s; see \"xosctl vnode show %s\".\n",
-		name, value.len ? "taken from the history" : "left out", name);
+	desired_for_each(e, s, DESIRED_PROGRAM)
+		put(o, e->kind, e->name, e->value, true);
+	desired_for_each(e, s, DESIRED_SERVICE)
+		put(o, e->kind, e->name, e->value, true);
+	failure_options.quiet = true;
+	desired_for_each(e, s, VNODE_KIND) {
+		if (definition_find(s, e->name))
+			continue;
+		if (deployed_read(s, e->name, &d)) {
+			fprintf(stderr,
+				"Warning: %s does not report its definition, so it is left out; see \"xosctl vnode show %s\".\n",
+				e->name, e->name);
+			o->partial = true;
+		} else if (d.kind) {
+			put(o, d.kind, e->name, d.value, true);
+		}
+	}
+	failure_options.quiet = false;
 }
 
-static int put_external(struct overlay *o, const struct desired_state *s)
+static int put_present(struct overlay *o, const struct desired_state *s)
 {
 	struct replicas_state replicas = { 0 };
 	const struct acl_rules *rules;
 	int status = replicas_read(&replicas) ?: acl_rules_get(&rules);
-	struct client *vnoded;
-	struct deployed d;
 
-	if (status == EXIT_OK && desired_next(s, VNODE_KIND, NULL))
-		status = agent_open(AGENT_VNODED, &vnoded);
 	if (status != EXIT_OK)
 		return status;
-	put(o, REPLICAS_KIND, REPLICAS_SETTING, replicas_text(replicas.target ?: replicas.count),
-	    true);
+	if (!desired_find(s, DESIRED_REPLICAS, REPLICAS_SETTING))
+		put(o, DESIRED_REPLICAS, REPLICAS_SETTING,
+		    replicas_text(replicas.target ?: replicas.count), true);
 	for (const struct acl_rule *r = rules->v; r < rules->v + rules->n; r++) {
 		if (r == rules->v || !bytes_eq(r->who, r[-1].who))
 			put(o, RULES_KIND, scratch_text(r->who), acl_lines_of(rules, r->who), true);
 	}
-	failure_options.quiet = true;
-	desired_for_each(e, s, VNODE_KIND) {
-		if (deployed_read(s, e->name, &d))
-			put_recorded(o, s, e->name);
-		else if (d.kind)
-			put(o, d.kind, e->name, d.value, true);
-	}
-	failure_options.quiet = false;
+	put_definitions(o, s);
 	return EXIT_OK;
 }
 
@@ -121,7 +126,7 @@ int export_print(bool earlier, uint64_t version)
 
 	if (status == EXIT_OK && earlier)
 		status = put_earlier(&o, state, version);
-	status = status ?: put_external(&o, state) ?: changes_preview(state, o.changes, &state);
+	status = status ?: put_present(&o, state) ?: changes_preview(state, o.changes, &state);
 	if (status != EXIT_OK)
 		return status;
 	for (const struct section *const *s = sections; *s; s++) {

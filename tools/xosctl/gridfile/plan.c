@@ -73,13 +73,14 @@ struct changes plan_changes(const struct plan *p, const char *kind)
 		if (!s->changes || (kind ? strcmp(s->kind, kind) != 0 : s->type != STEP_STORED))
 			continue;
 		e = desired_find(p->state, s->kind, s->name);
+		/* A step with @run has compared what is in force, and the entry may still follow that. */
 		*SCRATCH_PUSH(&c) =
 			(struct desired_change){ .kind = s->kind,
 						 .name = s->name,
 						 .value = s->after ? *s->after : bytes_str(""),
 						 .remove = !s->after,
 						 .touch = true,
-						 .conditional = true,
+						 .conditional = !s->run,
 						 .expected = e ? e->version : 0 };
 	}
 	return c;
@@ -129,14 +130,14 @@ static int check_section(const struct doc *t)
 	return strncmp(t->key, "x-", 2) ? doc_unknown(t, nearest.best) : EXIT_OK;
 }
 
-int plan_make(const struct doc *file, bool prune, struct plan *out)
+int plan_make(const struct doc *file, bool prune, enum plan_basis basis, struct plan *out)
 {
 	const struct doc absent = { .file = file->file, .line = file->line };
 	int status = doc_need_map(file);
 	const struct desired_state *next;
 	uint32_t changes = 0;
 
-	*out = (struct plan){ .file = file, .prune = prune };
+	*out = (struct plan){ .basis = basis, .file = file, .prune = prune };
 	doc_for_each(t, file)
 		status = status ?: check_section(t);
 	failure_options.context = NULL;

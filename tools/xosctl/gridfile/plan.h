@@ -17,9 +17,8 @@
  * enum step_type - how a step is carried out
  * @STEP_STORED: it is part of the one update of the desired state
  * @STEP_ACCESS: the same, but it is no single entry; see users_stage()
- * @STEP_NOTED: it changes something else, and the history gets a note of it
  */
-enum step_type { STEP_STORED, STEP_ACCESS, STEP_NOTED };
+enum step_type { STEP_STORED, STEP_ACCESS };
 
 /**
  * struct step - one thing that the file names, or that is pruned
@@ -35,7 +34,7 @@ enum step_type { STEP_STORED, STEP_ACCESS, STEP_NOTED };
  * @asks: a typed command asks before it causes @effect
  * @upload: in the command, if it @changes: gives the grid what only the command can read; may be NULL
  * @prepare: in the worker, if it @changes: takes that, before anything is changed; may be NULL
- * @run: in the worker: makes a change of the type STEP_NOTED
+ * @run: in the worker, after that update: puts an entry of the class KIND_DEFINITION in force
  * @settle: completes a @run that was interrupted after its change; may be NULL
  * @local: in the command, afterwards, changed or not; may be NULL
  * @await: waits until the thing runs, changed or not; may be NULL
@@ -63,8 +62,12 @@ struct step {
 	const char *site;
 };
 
+/* With which definitions of virtual nodes the file is compared: the entries, or those that the leaders report. */
+enum plan_basis { PLAN_ENTRIES, PLAN_IN_FORCE };
+
 /* @named: see plan_name(). @kept: what "prune" leaves because it holds data. */
 struct plan {
+	enum plan_basis basis;
 	const struct doc *file;
 	const struct desired_state *state;
 	bool prune;
@@ -96,7 +99,7 @@ extern const struct section *const sections[];
 extern const struct section section_settings, section_users, section_acl, section_vips,
 	section_sites, section_services, section_programs, section_backup;
 
-int plan_make(const struct doc *file, bool prune, struct plan *out);
+int plan_make(const struct doc *file, bool prune, enum plan_basis basis, struct plan *out);
 /* export.c: print the file for the grid as it is or, with @earlier, as it was in @version. */
 int export_print(bool earlier, uint64_t version);
 
@@ -148,6 +151,7 @@ void describe_credential(struct bytes value, struct fields *out);
 void describe_rules(struct bytes value, struct fields *out);
 void describe_vip(struct bytes value, struct fields *out);
 void describe_site(struct bytes value, struct fields *out);
+void describe_definition(struct bytes value, struct fields *out);
 void describe_schedule(struct bytes value, struct fields *out);
 
 /* As a certificate: the ones that the grid has. Their keys are never printed. */

@@ -41,6 +41,17 @@ static bool restarts(const struct program_step *x)
 			 deployed_encode(program_words, without_placement(&x->wanted)));
 }
 
+/* It must be the one that the primary would store afterwards. */
+static struct bytes wanted_entry(const struct program_step *x)
+{
+	struct definition *d =
+		without_placement(x->old.kind && !restarts(x) ? x->old.program : &x->wanted);
+
+	d->replicas = x->wanted.replicas ?: x->old.kind ? 0 : PROGRAM_REPLICAS;
+	d->where = x->wanted.where;
+	return deployed_program(d);
+}
+
 static bool copies_directory(const struct program_step *x)
 {
 	return !x->old.kind && x->wanted.from;
@@ -77,6 +88,18 @@ static int open_uploads(const struct step *s)
 	return status;
 }
 
+/* The primary accepts only a change of the version in @r. An undone change may have enlarged the volume. */
+static int check_unchanged(const struct remote *r, const struct program_step *x)
+{
+	struct definition *now = without_placement(x->old.program);
+	const struct bytes planned = deployed_encode(program_words, now);
+
+	if (!spec_load(r->status.spec, &now->spec) &&
+	    bytes_eq(deployed_encode(program_words, now), planned))
+		return EXIT_OK;
+	return fail(EXIT_REFUSED, "another command has changed it meanwhile");
+}
+
 static int run_program(const struct step *s)
 {
 	struct remote r = { .name = bytes_str(s->name) };
@@ -86,7 +109,9 @@ static int run_program(const struct step *s)
 	if (!x->old.kind)
 		return status ?: program_run(&r, &x->wanted);
 	if (restarts(x))
-		status = remote_status(&r) ?: program_change(&r, without_placement(&x->wanted));
+		status = remote_status(&r)		?:
+				 check_unchanged(&r, x) ?:
+				 program_change(&r, without_placement(&x->wanted));
 	return status ?:
 			deployed_place(s->name, &x->old, (uint32_t)x->wanted.replicas,
 				       x->wanted.where);
@@ -124,30 +149,29 @@ static int settle_program(const struct step *s, bool created)
 	return created ? program_await_new(&r, false) : await_program(s);
 }
 
-/*
- * A default must not change what clients reach, nor the host name, files, replicas or volume. Nor may
- * a file that was written for an earlier release take away what the migration gave the program.
- */
-static void keep_options(struct definition *d, const struct deployed *present, const struct doc *t)
+/* A default must not change the host name, the replicas or the volume. See also enum spec_migrated. */
+static void keep_options(struct definition *d, const struct definition *old, const struct doc *t)
 {
-	const struct definition *old = present->program;
+	struct wire_prog_spec *s = &d->spec;
 
-	d->spec.source = old->spec.source;
-	d->spec.hostname = old->spec.hostname;
-	d->spec.port = old->spec.port;
-	d->spec.more_ports = old->spec.more_ports;
-	d->spec.listen = old->spec.listen;
-	d->spec.shared_parents = old->spec.shared_parents && !doc_find(t, "shared-parents");
-	d->spec.shared_tmp = old->spec.shared_tmp && !doc_find(t, "shared-tmp");
-	d->spec.volatile_files = old->spec.volatile_files && !doc_find(t, "volatile-files");
-	if (bytes_eq(old->spec.local_ports, bytes_str(SPEC_ALL_LOCAL_PORTS)))
-		d->spec.local_ports = old->spec.local_ports;
-	d->spec.nosync = old->spec.nosync && !old->spec.http && !doc_find(t, "nosync") &&
-			 !doc_find(t, "http");
-	if (d->spec.nosync && !present->migrated)
-		fprintf(stderr,
-			"Warning: %s keeps 'nosync'; write 'nosync: yes' or 'nosync: no' in its entry.\n",
-			t->key);
+	s->migrated = old->spec.migrated;
+	if (doc_find(t, "nosync") || doc_find(t, "http") || old->spec.http)
+		s->migrated &= ~MIGRATED_NOSYNC;
+	if (doc_find(t, "shared-tmp"))
+		s->migrated &= ~MIGRATED_SHARED_TMP;
+	if (doc_find(t, "volatile-files"))
+		s->migrated &= ~MIGRATED_VOLATILE_FILES;
+	if (doc_find(t, "local-ports"))
+		s->migrated &= ~MIGRATED_LOCAL_PORTS;
+	if (doc_find(t, "shared-parents"))
+		s->migrated &= ~MIGRATED_SHARED_PARENTS;
+	s->nosync = s->migrated & MIGRATED_NOSYNC;
+	s->shared_tmp = s->migrated & MIGRATED_SHARED_TMP;
+	s->volatile_files = s->migrated & MIGRATED_VOLATILE_FILES;
+	s->shared_parents = s->migrated & MIGRATED_SHARED_PARENTS;
+	if (s->migrated & MIGRATED_LOCAL_PORTS)
+		s->local_ports = old->spec.local_ports;
+	s->hostname = old->spec.hostname;
 	d->replicas = old->replicas;
 	d->size = old->size;
 }
@@ -162,7 +186,7 @@ static int take_definition(struct program_step *x, const struct doc *t)
 	definition_init(d, bytes_str(t->key));
 	d->where = "";
 	if (old)
-		keep_options(d, &x->old, t);
+		keep_options(d, old, t);
 	status = doc_options(t, program_words, d);
 	status = status ?:
 			  oci_pin(d, old ? &old->spec : NULL, doc_path(t, "."),
@@ -336,7 +360,7 @@ static int plan_program(struct plan *p, const struct doc *t)
 {
 	struct program_step *x = scratch_alloc(sizeof(*x));
 	const struct wire_prog_spec *spec = &x->wanted.spec;
-	int status = deployed_find(p, t, PROGRAM_KIND, &x->old) ?: take_definition(x, t);
+	int status = deployed_find(p, t, DESIRED_PROGRAM, &x->old) ?: take_definition(x, t);
 	char vip[XOS_ADDR_STR_MAX];
 	const char *site = NULL;
 	struct bytes value;
@@ -351,8 +375,8 @@ static int plan_program(struct plan *p, const struct doc *t)
 		status = plan_name(p, "the address", vip_entry_name(&spec->vip, vip));
 	if (status != EXIT_OK)
 		return status;
-	value = deployed_encode(program_words, &x->wanted);
-	s = plan_add(p, STEP_NOTED, PROGRAM_KIND, t->key, x->old.kind ? &x->old.value : NULL,
+	value = wanted_entry(x);
+	s = plan_add(p, STEP_STORED, DESIRED_PROGRAM, t->key, x->old.kind ? &x->old.value : NULL,
 		     &value);
 	if (x->old.kind && (spec->stopped || x->old.program->spec.stopped))
 		s->effect = spec->stopped ? "is stopped" : "starts";

@@ -14,8 +14,6 @@
 #include "usage.h"
 #include "vnodes.h"
 
-/* A command that repairs a virtual node must not wait long for its definition. */
-#define OBSERVE_MS 2000
 /* The commands of "vnode" that change a definition. Their first argument is the name. */
 #define VNODE_COMMANDS \
 	"create delete deploy entropy grow place policy pull restart restore run scheduler start stop undelete upgrade"
@@ -89,7 +87,7 @@ void record_keep(uint32_t n)
 	notes.n = n;
 }
 
-void record_flush(void)
+static void flush_notes(void)
 {
 	failure_options = (struct failure_options){ .quiet = true };
 	if (notes.n && desired_write(NULL, 0, NULL))
@@ -99,34 +97,16 @@ void record_flush(void)
 	record_keep(0);
 }
 
-/* Read a definition without a message. Return: false if the history cannot be written. */
-static bool observe(const char *name, struct deployed *out)
+/* A command that fails may have changed something, too. */
+static int run_and_record(const struct command *command, struct args *args)
 {
-	const struct agent_probe before = agent_probe_begin(OBSERVE_MS);
-	const struct desired_state *state;
-	bool writable = !desired_read_latest(&state);
-
-	if (writable)
-		deployed_read(state, name, out);
-	agent_probe_end(before);
-	return writable;
-}
-
-/* The definition of a virtual node is in its own log, so it is read before and after the command. */
-static int run_observed(const struct command *command, struct args *args)
-{
-	struct deployed before = { .kind = NULL }, after = { .kind = NULL };
-	bool deletes = !strcmp(command->name, "delete");
 	const char *name = *args->argv;
-	bool recorded = !(deletes && args->argc > 1 && !strcmp(args->argv[1], "here")) &&
-			observe(name, &before);
+	bool local = !strcmp(command->name, "delete") && args->argc > 1 &&
+		     !strcmp(args->argv[1], "here");
 	int status = command->run(args);
 
-	if (!recorded || status == EXIT_SYNTAX || (deletes ? status : !observe(name, &after)))
-		return status;
-	/* A command that fails may have changed something, too. */
-	if (status == EXIT_OK || (after.value.len && (!before.kind || before.value.len)))
-		deployed_note(name, &before, &after);
+	if (!local && status != EXIT_SYNTAX)
+		deployed_record(name, status == EXIT_OK);
 	return status;
 }
 
@@ -140,12 +120,12 @@ int record_command(const struct object *object, const struct command *command, s
 			 object->direct ? "" : " ", object->direct ? "" : command->name);
 	if (object == &object_vnode && args->argc &&
 	    usage_has_keyword(VNODE_COMMANDS, command->name))
-		status = run_observed(command, args);
+		status = run_and_record(command, args);
 	else
 		status = command->run(args);
 	if (--depth)
 		return status;
-	record_flush();
+	flush_notes();
 	scratch_release();
 	return status;
 }

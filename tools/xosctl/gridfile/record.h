@@ -5,6 +5,9 @@
 
 #include "change.h"
 
+/* A command that repairs something must not wait long for the store or for a leader. */
+constexpr unsigned int RECORD_MS = 2000;
+
 /* Run a command, store its notes, and release its scratch memory. Return: its exit status. */
 int record_command(const struct object *object, const struct command *command, struct args *args);
 
@@ -18,8 +21,6 @@ void record_as(struct bytes who, const char *command);
 const char *record_person(void);
 /* The attribute "author" of the next update. */
 struct bytes record_author(void);
-/* Store the notes now. */
-void record_flush(void);
 /* The number of notes. */
 uint32_t record_count(void);
 /* Drop all but the first @n notes, because they are stored or did not happen. */

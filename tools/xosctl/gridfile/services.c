@@ -154,7 +154,8 @@ static int await_service(const struct step *s)
 static int plan_service(struct plan *p, const struct doc *t)
 {
 	struct service_step *x = scratch_alloc(sizeof(*x));
-	int status = deployed_find(p, t, SERVICE_KIND, &x->old);
+	int status = deployed_find(p, t, DESIRED_SERVICE, &x->old);
+	struct service_options stored;
 	struct bytes value;
 	struct step *s;
 
@@ -172,8 +173,11 @@ static int plan_service(struct plan *p, const struct doc *t)
 	status = status ?: resolve_file(x, t) ?: check_options(x);
 	if (status != EXIT_OK)
 		return status;
-	value = deployed_encode(service_words, &x->wanted);
-	s = plan_add(p, STEP_NOTED, SERVICE_KIND, t->key, x->old.kind ? &x->old.value : NULL,
+	stored = x->wanted;
+	if (!x->old.kind && !stored.replicas)
+		stored.replicas = PROGRAM_REPLICAS;
+	value = deployed_service(&stored);
+	s = plan_add(p, STEP_STORED, DESIRED_SERVICE, t->key, x->old.kind ? &x->old.value : NULL,
 		     &value);
 	if (upgrades(x))
 		s->effect = "restarts with the new file";

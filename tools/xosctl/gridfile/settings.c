@@ -4,6 +4,7 @@
 
 #include "backup/authority.h"
 #include "backup/scheduled.h"
+#include <grid/desired/kinds.h>
 #include <validate/catalog.h>
 
 #include "config/machines.h"
@@ -27,7 +28,8 @@ static int plan_replicas(struct plan *p, const char *value)
 	struct replicas_state now = { 0 };
 	int status = replicas_check(value) ?: replicas_read(&now);
 	const struct bytes before = replicas_text(now.count);
-	struct step *s = plan_add(p, STEP_NOTED, REPLICAS_KIND, REPLICAS_SETTING, &before, &after);
+	struct step *s =
+		plan_add(p, STEP_STORED, DESIRED_REPLICAS, REPLICAS_SETTING, &before, &after);
 
 	s->changes |= now.target;
 	s->asks = *value - '0' < now.count;
@@ -105,7 +107,7 @@ static void export_settings(const struct desired_state *s, struct doc *out)
 {
 	struct fields f = { .n = 0 };
 
-	desired_for_each(e, s, REPLICAS_KIND)
+	desired_for_each(e, s, DESIRED_REPLICAS)
 		fields_add(&f, e->name, scratch_text(e->value));
 	desired_for_each(e, s, SETTING_KIND)
 		fields_add(&f, e->name, scratch_text(e->value));

@@ -342,6 +342,8 @@ static void mark_present(struct wire_prog_spec *s)
 	s->has_cpu = s->cpu;
 	s->has_https = s->https.len;
 	s->has_local_ports = s->local_ports.len;
+	s->migrated &= spec_migrated_options(s);
+	s->has_migrated = s->migrated;
 	/* These describe one change, and do not carry over to the next or to a restored copy. */
 	s->has_fallback = s->has_confirms = s->has_undone = s->has_tried = false;
 	s->fallback.len = 0;

@@ -69,6 +69,8 @@ struct definition {
 	/* For a grid file: programs that have one of its host names are about to give it up. */
 	bool takes_names;
 	struct bytes fallback;
+	/* Its primary deletes the new program if it does not start. */
+	bool on_trial;
 	/* Where to get an image that the program does not have yet. */
 	struct oci_source *new_image;
 	/* The first contents of its volume, if they have been made from @from already. */
@@ -129,8 +131,6 @@ int definition_parse(struct args *args, struct definition *d);
 int program_create(struct remote *r, struct definition *d, contents_fn contents, void *from);
 /* The same with a new file system, and wait. A program that does not start is deleted. */
 int program_run(struct remote *r, struct definition *d);
-/* Delete the program if it has the group of @r. */
-int program_discard(const struct remote *r);
 /* Has its present definition failed? Right after an undo, the failures are still those of the undone one. */
 bool program_is_failing(const struct wire_prog_status *s);
 /* Is it a program whose primary has no definition? Prints nothing. */
@@ -147,6 +147,9 @@ int program_check_secrets(const struct desired_state *s, const struct definition
 int program_await_new(struct remote *r, bool keep);
 /* Wait until @version serves, or has stopped if it is to. EXIT_REFUSED: it has failed. */
 int program_await(struct remote *r, uint64_t version);
+
+/* vnode/delete.c: delete the program if it still has the group and the version that @r has seen. */
+int program_discard(const struct remote *r);
 
 /* vip.c; both do nothing for a program without a vip. */
 int program_vip_check(const struct desired_state *s, struct bytes name, const struct definition *d);

@@ -13,9 +13,11 @@
 #include <vnode/container/vnode.h>
 #include <vnode/program/secrets.h>
 
+#include "backup/grid_key.h"
 #include "cmd/cmd.h"
 #include "desired.h"
 #include "failure.h"
+#include "gridfile/vnodes.h"
 #include "oci/oci.h"
 #include "progress.h"
 #include "retry.h"
@@ -128,14 +130,15 @@ static int await_version(struct remote *r, uint64_t version, bool trial, bool is
 		if (trial && spec.has_undone)
 			return report_failed(r, spec.undone);
 		trial |= spec.has_fallback;
-		if (s->started < version || spec.has_fallback)
+		if (s->started < version || spec.fallback.len)
 			continue;
 		stable = s->state == WIRE_PROG_STATE_RUNNING &&
 			 s->state_ms >= (is_new ? spec_trial_ms(&spec) : STABLE_MS);
-		if (stable && (!s->port_taken || spec.shares_ports))
-			return report_running(r);
-		if (stable || s->state == WIRE_PROG_STATE_FAILED)
+		if (s->state == WIRE_PROG_STATE_FAILED ||
+		    (stable && s->port_taken && !spec.shares_ports))
 			return report_failed(r, s->problem);
+		if (stable && !spec.has_fallback)
+			return report_running(r);
 	}
 	print_last_output(r);
 	return fail(EXIT_TIMEOUT, "%.*s is still starting%s%.*s", TEXT(r->name),
@@ -145,11 +148,6 @@ static int await_version(struct remote *r, uint64_t version, bool trial, bool is
 int program_await(struct remote *r, uint64_t version)
 {
 	return await_version(r, version, false, false);
-}
-
-int program_discard(const struct remote *r)
-{
-	return vnode_discard(r->name, true, r->group);
 }
 
 bool program_is_failing(const struct wire_prog_status *s)
@@ -255,7 +253,7 @@ static int check_stored(const struct remote *r, const struct wire_prog_spec *sen
 		TEXT(r->name));
 }
 
-/* Return: false if the primary cannot undo this change, so that the command has to. */
+/* Return: false if both do not fit into one definition. */
 static bool add_fallback(struct wire_prog_spec spec, struct bytes fallback, struct bytes *meta)
 {
 	struct buf b = scratch_buf(WIRE_VOL_META_MAX - WIRE_PROG_TEXT_MAX);
@@ -356,7 +354,7 @@ static int store_placement(const struct remote *r, const struct definition *d)
 	return desired_write(&c, 1, NULL);
 }
 
-/* With @empty, it is known to have no definition. The caller has reported the error. */
+/* Free the name now; the primary would wait a minute. With @empty, it is known to have no definition. The caller has reported the error. */
 static void undo_creation(struct remote *r, bool empty)
 {
 	bool quiet = failure_options.quiet;
@@ -385,19 +383,21 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 	/* Before the definition, so that an interruption leaves an unfinished program. */
 	if (status == EXIT_OK && replaced)
 		status = store_placement(r, d);
-	if (d->fallback.len)
+	if (d->fallback.len || d->on_trial)
 		add_fallback(d->spec, d->fallback, &config.meta);
 	uploaded = status == EXIT_OK;
 	status = status ?: remote_call(r, &wire_vol_config_msg, &config);
 	if (status != EXIT_OK)
 		undo_creation(r, !uploaded);
+	else
+		deployed_record(scratch_text(r->name), false);
 	return status;
 }
 
 static void report_interruption(int sig)
 {
 	static const char text[] =
-		"\nxosctl: interrupted; the program is kept even if it does not start; see 'xosctl vnode status'\n";
+		"\nxosctl: interrupted; the grid deletes the program if it does not start; see 'xosctl vnode status'\n";
 
 	(void)!write(STDERR_FILENO, text, sizeof(text) - 1);
 	signal(sig, SIG_DFL);
@@ -421,14 +421,12 @@ int program_await_new(struct remote *r, bool keep)
 	struct wire_prog_spec spec;
 	int status;
 
-	replace_handlers(SIG_DFL, report_interruption);
 	status = await_version(r, version, false, true);
 	if (status == EXIT_REFUSED && r->status.version == 2 &&
 	    !wire_prog_spec_decode(r->status.spec, &spec) && spec.has_undone) {
 		fputs(RETURNING, stderr);
 		status = program_await(r, ++version);
 	}
-	replace_handlers(report_interruption, SIG_DFL);
 	if (status == EXIT_REFUSED && !keep && r->status.version == version)
 		program_discard(r);
 	return status;
@@ -441,6 +439,8 @@ int program_run(struct remote *r, struct definition *d)
 	FILE *made = NULL;
 	int status = definition_encode(d, &checked) ?: vnode_open_patient(&agent);
 
+	/* A primary of release 0.4.0 would drop the new options when it ends the trial. */
+	d->on_trial = status == EXIT_OK && !d->spec.stopped && grid_is_upgraded();
 	if (status == EXIT_OK && !d->volume)
 		status = d->from ? stream_temp_file(&made) : stream_memory_file(&made);
 	if (made && d->spec.data.len)
@@ -452,7 +452,9 @@ int program_run(struct remote *r, struct definition *d)
 	stream_close(&made);
 	if (status != EXIT_OK)
 		return status;
+	replace_handlers(SIG_DFL, report_interruption);
 	status = program_await_new(r, false);
+	replace_handlers(report_interruption, SIG_DFL);
 	if (status == EXIT_REFUSED)
 		explain_private_tmp(d);
 	return status;
@@ -561,14 +563,14 @@ static int send_change(struct remote *r, const struct wire_vol_config *config)
 	return conflict(scratch_printf("%.*s: %.*s", TEXT(r->name), TEXT(r->reply)));
 }
 
-/* A definition that does not start is replaced by the previous one, unless that was failing too. */
+/* The primary replaces a definition that does not start by the previous one, unless that was failing too. */
 int program_change(struct remote *r, struct definition *d)
 {
 	const struct wire_prog_status *s = &r->status;
 	struct wire_vol_config config = { .version = s->version + 1 };
 	struct wire_prog_spec old;
 	struct bytes before;
-	bool undoable, trial;
+	bool trial;
 	int status;
 
 	if (d->from || d->replicas || d->where)
@@ -585,24 +587,25 @@ int program_change(struct remote *r, struct definition *d)
 	status = status ?: oci_store(r, d, &config);
 	if (status != EXIT_OK)
 		return status;
-	undoable = before.len && !runs_the_same(d->spec, before) &&
-		   !(d->spec.stopped && releases_port(&d->spec, before));
-	trial = undoable && add_fallback(d->spec, before, &config.meta);
+	trial = before.len && !runs_the_same(d->spec, before) &&
+		!(d->spec.stopped && releases_port(&d->spec, before));
+	if (trial && !add_fallback(d->spec, before, &config.meta) && !d->spec.stopped)
+		return fail(
+			EXIT_REFUSED,
+			"the old and the new options are too long to be kept together, so the change could not be undone; make it with 'stopped', and then start the program");
 	status = send_change(r, &config);
 	if (status != EXIT_OK)
 		return status;
+	deployed_record(scratch_text(r->name), false);
 	status = await_version(r, config.version, trial, false);
 	if (status == EXIT_OK)
 		return check_stored(r, &d->spec);
 	if (status == EXIT_REFUSED)
 		explain_private_tmp(d);
-	if (status != EXIT_REFUSED || !undoable)
+	if (status != EXIT_REFUSED || !trial)
 		return status;
 	fputs(RETURNING, stderr);
-	config.version++;
-	config.meta = before;
-	status = trial ? EXIT_OK : remote_call(r, &wire_vol_config_msg, &config);
-	return status ?: program_await(r, config.version) ?: EXIT_REFUSED;
+	return program_await(r, config.version + 1) ?: EXIT_REFUSED;
 }
 
 static int try_program_restart(struct args *args)

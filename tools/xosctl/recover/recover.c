@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include <common/base/hex.h>
-#include <grid/desired/history.h>
 #include <grid/desired/kinds.h>
 #include <grid/syskeys/image.h>
 #include <grid/users/entries.h>
@@ -24,7 +23,6 @@
 #include "cmd/cmd.h"
 #include "config/replicas.h"
 #include "desired.h"
-#include "gridfile/record.h"
 
 #define USAGE                                                                   \
 	"[ from DIRECTORY ]... [ partial ] [ dir DIRECTORY ] [ config FILE ]\n" \
@@ -253,24 +251,15 @@ static int store_revocations(const struct recovery *r)
 static int record_replicas(const struct recovery *r)
 {
 	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
-	const struct bytes after = replicas_text(1);
 	struct secure_blob text;
-	const struct desired_state *state;
-	int status = desired_read_latest(&state);
-	struct bytes before;
+	int status;
 
-	if (status != EXIT_OK)
-		return status;
-	/* An interrupted run may have recorded it. */
-	if (bytes_eq(history_latest(state, REPLICAS_KIND, REPLICAS_SETTING).after, after))
-		return EXIT_OK;
 	/* An earlier release may have begun the recovery. */
 	if (secure_file_read(secure_path(path, r->kept, REPLICAS_MARKER), false, &text, reason))
 		return EXIT_OK;
-	before = bytes_of(text.data, text.len);
-	history_note(REPLICAS_KIND, REPLICAS_SETTING, &before, &after);
+	status = replicas_record(bytes_of(text.data, text.len), 1);
 	secure_blob_wipe(&text);
-	return desired_write(NULL, 0, NULL);
+	return status;
 }
 
 static int restore_salvaged(const void *path)

@@ -90,6 +90,18 @@ int vnode_discard(struct bytes name, bool only_group, uint64_t group)
 		&(int){});
 }
 
+int program_discard(const struct remote *r)
+{
+	const struct wire_vctl_delete m = { .name = r->name,
+					    .group = r->group,
+					    .has_group = true,
+					    .purge = true,
+					    .version = r->status.version,
+					    .has_version = true };
+
+	return delete_by_force(m, &(int){});
+}
+
 int vnode_set_aside(struct bytes name, uint64_t group, int *err)
 {
 	return delete_by_force(

@@ -20,6 +20,9 @@
 #include "identity/deletion.h"
 #include "retry.h"
 
+/* For each request, while the entries of a failed operation are put back. */
+constexpr unsigned int PUT_BACK_MS = 10'000;
+
 /* @found is the operation as the attempt began. @result is that of the job. @stopped: no step may begin. */
 struct attempt {
 	const struct wire_operation_job *job;
@@ -53,10 +56,9 @@ static int commit(struct attempt *a, struct update *u, struct phase phase, uint6
 	op.r.creating = phase.creating;
 	op.r.abortable = phase.abortable;
 	op.r.stored |= !phase.verifying;
-	if (phase.verifying) {
+	op.r.version = a->result->version;
+	if (phase.verifying)
 		op.r.state = WIRE_OPERATION_STATE_VERIFYING;
-		op.r.version = a->result->version;
-	}
 	attempt_stage(u, &op);
 	if (u->n > DESIRED_UPDATE_MAX)
 		return fail(EXIT_REFUSED, PLAN_TOO_LARGE, u->n - 1, DESIRED_UPDATE_MAX - 1);
@@ -72,19 +74,26 @@ static int try_enter(void *ctx)
 {
 	const struct phase_change *c = ctx;
 
-	return commit(c->attempt, &(struct update){}, c->phase,
-		      c->phase.verifying ? nullptr : &c->attempt->result->version);
+	return commit(c->attempt, &(struct update){}, c->phase, nullptr);
 }
 
-/* This also stores the notes for the history. A conflict can only be a cancellation, which the next try reports. */
+/* A conflict can only be a cancellation, which the next try reports. */
 static int enter(struct attempt *a, struct phase phase)
 {
-	const uint64_t before = a->result->version;
-	int status = retry(try_enter, &(struct phase_change){ a, phase });
+	return retry(try_enter, &(struct phase_change){ a, phase });
+}
 
-	if (status != EXIT_OK)
-		a->result->version = before;
-	return status;
+static bool defines_vnode(const char *kind)
+{
+	return !strcmp(kind, DESIRED_PROGRAM) || !strcmp(kind, DESIRED_SERVICE);
+}
+
+/* While the operation runs, the leaders leave these entries alone. */
+static struct bytes pending_definition(const struct attempt *a, struct bytes value)
+{
+	uint8_t memory[DEFINITION_SIZE_MAX];
+
+	return scratch_copy(definition_for_operation(value, a->job->id, memory));
 }
 
 static int try_store(void *ctx)
@@ -92,9 +101,23 @@ static int try_store(void *ctx)
 	struct attempt *a = ctx;
 	const struct changes c = plan_changes(&a->plan, NULL);
 	struct update u = { .v = c.v, .n = c.n, .final = true };
+	uint64_t version = 0;
+	int status;
 
-	return users_stage(&a->plan, &u, &a->deleted) ?:
-		       commit(a, &u, (struct phase){ .text = "entries" }, &a->result->version);
+	for (uint32_t i = 0; i < u.n; i++) {
+		if (defines_vnode(u.v[i].kind))
+			u.v[i].value = pending_definition(a, u.v[i].value);
+	}
+	record_keep(0);
+	plan_for_each(s, &a->plan) {
+		if (!strcmp(s->kind, DESIRED_REPLICAS) &&
+		    !desired_find(a->plan.state, s->kind, s->name))
+			history_note(s->kind, s->name, s->before, s->after);
+	}
+	status = users_stage(&a->plan, &u, &a->deleted) ?:
+			 commit(a, &u, (struct phase){ .text = "entries" }, &version);
+	a->result->version = status == EXIT_OK ? version : 0;
+	return status;
 }
 
 static int store(struct attempt *a)
@@ -113,57 +136,45 @@ static const char *phase_of(const struct step *s)
 	return scratch_printf("%s %s", history_label(s->kind), s->name);
 }
 
-/* The record precedes the step, so that a crash loses no earlier value. A repeat adds no second one. */
-static int begin_step(struct attempt *a, const struct step *s)
-{
-	struct wire_history_change last = history_latest(a->plan.state, s->kind, s->name);
-
-	if (change_differs(s->kind, s->before, last.has_before ? &last.before : NULL) ||
-	    change_differs(s->kind, s->after, last.has_after ? &last.after : NULL))
-		history_note(s->kind, s->name, s->before, s->after);
-	/* The agents complete a change of the replica count, which can take hours. */
-	return enter(a, (struct phase){ .text = phase_of(s),
-					.creating = !s->before,
-					.abortable = !strcmp(s->kind, REPLICAS_KIND) });
-}
-
-/* The history lists this step as done. Correct it by what the grid has now. */
-static void note_outcome(const struct step *s)
-{
-	const struct desired_state *state;
-	struct deployed now;
-
-	failure_options.quiet = true;
-	if (!strcmp(s->kind, REPLICAS_KIND) || desired_read_latest(&state) ||
-	    deployed_read(state, s->name, &now))
-		history_note(s->kind, s->name, s->after, s->before);
-	else
-		history_note(s->kind, s->name, s->after, now.kind ? &now.value : NULL);
-	failure_options.quiet = false;
-}
-
-static int end_step(const struct step *s, int status)
-{
-	if (status != EXIT_OK)
-		note_outcome(s);
-	record_flush();
-	return status;
-}
-
 static int run_step(struct attempt *a, struct step *s)
 {
-	int status = begin_step(a, s);
+	/* The agents complete a change of the replica count, which can take hours. */
+	int status = enter(a, (struct phase){ .text = phase_of(s),
+					      .creating = !s->before,
+					      .abortable = !strcmp(s->kind, DESIRED_REPLICAS) });
 
-	/* After a refusal, the note was not stored. */
 	if (status == EXIT_REFUSED) {
-		record_keep(0);
 		a->stopped = true;
 		return status;
 	}
-	status = end_step(s, status ?: step_call(s->run, s));
+	status = status ?: step_call(s->run, s);
 	s->tried = true;
 	s->done = status == EXIT_OK;
 	return status;
+}
+
+static int try_put_back(void *attempt)
+{
+	const struct attempt *a = attempt;
+	const struct desired_state *state;
+	struct update u = {};
+	int status = desired_read_latest(&state);
+
+	plan_for_each(s, &a->plan) {
+		if (status == EXIT_OK && defines_vnode(s->kind) && !s->done &&
+		    definition_operation(definition_find(state, s->name)) == a->job->id)
+			deployed_stage(state, s->name, &u);
+	}
+	return status || !u.n ? status : desired_commit(&u, nullptr);
+}
+
+/* The entries that did not come into force. The leaders would do this a few seconds after the operation. */
+static void put_back(struct attempt *a)
+{
+	const struct agent_probe before = agent_probe_begin(PUT_BACK_MS);
+
+	retry(try_put_back, a);
+	agent_probe_end(before);
 }
 
 /* If the previous attempt has made the change of its last step, that may still be undone. */
@@ -175,7 +186,7 @@ static int settle_interrupted(struct attempt *a)
 		if (s->changes || !s->settle || !bytes_eq(r->phase, bytes_str(phase_of(s))))
 			continue;
 		step_enter(s);
-		return end_step(s, step_leave(s->settle(s, r->creating)));
+		return step_leave(s->settle(s, r->creating));
 	}
 	return EXIT_OK;
 }
@@ -183,15 +194,19 @@ static int settle_interrupted(struct attempt *a)
 /* A repeated change interrupts a running program again, so that one has to name what it lacks. */
 static bool may_need(const struct step *failed, const struct step *s)
 {
-	return !strcmp(failed->kind, PROGRAM_KIND) && !strcmp(s->kind, PROGRAM_KIND) &&
-	       !s->before &&
-	       (!failed->before ||
-		memmem(failed->after->data, failed->after->len, s->name, strlen(s->name)));
+	struct fields options = { .n = 0 };
+	struct bytes text;
+
+	if (strcmp(failed->kind, DESIRED_PROGRAM) || strcmp(s->kind, DESIRED_PROGRAM) || s->before)
+		return false;
+	describe_definition(*failed->after, &options);
+	text = fields_encode(&options);
+	return !failed->before || memmem(text.data, text.len, s->name, strlen(s->name));
 }
 
 static bool is_pending(const struct step *s)
 {
-	return s->changes && s->run && s->type == STEP_NOTED && !s->done;
+	return s->changes && s->run && !s->done;
 }
 
 /* After a failure, only new programs are started. Return: true if one of these did start. */
@@ -223,6 +238,8 @@ static int run_steps(struct attempt *a, int status)
 
 	for (bool again = status == EXIT_OK; again;)
 		again = run_pass(a, &status);
+	if (status != EXIT_OK)
+		put_back(a);
 	plan_for_each(s, &a->plan) {
 		if (!is_pending(s))
 			changed |= s->changes;
@@ -244,7 +261,7 @@ static int plan_quietly(struct attempt *a)
 
 	if (status != EXIT_OK)
 		return status;
-	status = job_plan(&a->request, &a->plan);
+	status = job_plan(&a->request, PLAN_IN_FORCE, &a->plan);
 	capture_end(&warnings);
 	return status ? fail(status, "%s", scratch_text(bytes_str(failure_first))) : EXIT_OK;
 }

@@ -82,12 +82,12 @@ int job_send(const struct job *job, const struct wire_msg *type, const void *m)
 	return EXIT_OK;
 }
 
-int job_plan(const struct wire_operation_submit *m, struct plan *out)
+int job_plan(const struct wire_operation_submit *m, enum plan_basis basis, struct plan *out)
 {
 	const struct doc_source source = { m->has_path ? scratch_text(m->path) : "document",
 					   m->document };
 	struct doc *file = scratch_alloc(sizeof(*file));
-	int status = doc_parse(source, file) ?: plan_make(file, m->prune, out);
+	int status = doc_parse(source, file) ?: plan_make(file, m->prune, basis, out);
 
 	failure_options.context = nullptr;
 	return status;

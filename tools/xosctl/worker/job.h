@@ -23,7 +23,7 @@ struct job {
 /* Append a message to the output. */
 int job_send(const struct job *job, const struct wire_msg *type, const void *m);
 /* After inputs_adopt(): make the plan for the document of @m. */
-int job_plan(const struct wire_operation_submit *m, struct plan *out);
+int job_plan(const struct wire_operation_submit *m, enum plan_basis basis, struct plan *out);
 
 /* Diverts a standard stream into memory. */
 struct capture {

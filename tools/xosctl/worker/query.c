@@ -51,7 +51,7 @@ static int answer_diff(const struct job *job, const struct wire_grid_diff *reque
 	struct bytes *kept;
 	int status = inputs_adopt(&file, true, nullptr, 0) ? need_store() : EXIT_REFUSED;
 
-	status = status ?: job_plan(&file, &plan) ?: plan_prepare(&plan);
+	status = status ?: job_plan(&file, PLAN_ENTRIES, &plan) ?: plan_prepare(&plan);
 	if (status != EXIT_OK)
 		return status;
 	plan_for_each(s, &plan) {

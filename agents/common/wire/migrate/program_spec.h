@@ -8,6 +8,24 @@
 #define SPEC_FORMAT	     2
 #define SPEC_ALL_LOCAL_PORTS "all"
 
+/* Options that a grid file of an earlier release does not name. Such a file must not take them away. */
+enum spec_migrated {
+	MIGRATED_NOSYNC = 1,
+	MIGRATED_SHARED_TMP = 2,
+	MIGRATED_VOLATILE_FILES = 4,
+	MIGRATED_LOCAL_PORTS = 8,
+	MIGRATED_SHARED_PARENTS = 16,
+};
+
+/* The bits of enum spec_migrated whose options @s has. */
+static inline uint32_t spec_migrated_options(const struct wire_prog_spec *s)
+{
+	return s->nosync * MIGRATED_NOSYNC | s->shared_tmp * MIGRATED_SHARED_TMP |
+	       s->volatile_files * MIGRATED_VOLATILE_FILES |
+	       bytes_eq(s->local_ports, bytes_str(SPEC_ALL_LOCAL_PORTS)) * MIGRATED_LOCAL_PORTS |
+	       s->shared_parents * MIGRATED_SHARED_PARENTS;
+}
+
 /* Up to release 0.4.0, only "http" had the barrier, and only an image was isolated from the machine. */
 static inline void spec_migrate_format_1(struct wire_prog_spec *s)
 {
@@ -21,6 +39,8 @@ static inline void spec_migrate_format_1(struct wire_prog_spec *s)
 	if (s->source == WIRE_PROG_SOURCE_UNSET)
 		s->source = WIRE_PROG_SOURCE_CLIENT;
 	s->has_source = true;
+	s->migrated = spec_migrated_options(s);
+	s->has_migrated = s->migrated;
 	s->format = SPEC_FORMAT;
 	s->has_format = true;
 }
