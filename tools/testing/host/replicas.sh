@@ -18,6 +18,14 @@ pending_shown() {
 	wait $!
 	return $shown
 }
+recorded() { on 3 history last 1 | xargs | grep -E "$1"; }
+kill_pending() {
+	on 2 config set replicas 1 &
+	wait_until 3 recorded '3 -> 1'
+	kill -KILL "$(pgrep -P $!)"
+	wait $!
+	recorded '3 -> 1'
+}
 write_keys() {
 	local i
 	for ((i = 1; i <= 5000; i++)); do
@@ -56,6 +64,8 @@ agent_stop 1 xosd KILL
 run_fail_with 'm1 at .* is down' "a machine that is down is named" on 2 config set replicas 1
 run_ok "another machine's status shows a pending change" wait_until 60 pending_shown
 run_ok "and none after its refusal" wait_until 60 target_is 3 null
+holds "a command is killed during a change that will be refused" wait_until 60 kill_pending
+holds "xosd puts the entry back" wait_until 60 recorded 'an agent.*grid.replicas.*1 -> 3'
 run_ok "the grid serves without its founder" wait_until 60 last_key 2
 agent_start 1
 run_ok "the founder's file does not bring the old count back" wait_until 60 count_is 1 3
