@@ -4,7 +4,7 @@
  * syncs; and, when valgrind counts them, instructions. The grid is simulated without faults, so that the same
  * build gives the same figures whatever else the host does.
  *
- *	xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS [SEED]
+ *	xos-cost NODES put|get|add|gap|grow|words|full|pset|pget OPERATIONS [SEED]
  *
  * What the nodes say to each other all the time is measured first, and taken off. With "gap" the
  * last node stops without a word, and clients of the others write a few keys: longest_ms is the longest
@@ -12,6 +12,7 @@
  * three nodes, and has balanced them since. "words" is "put" of keys that begin with a letter, where the borders
  * of a grid lie that has grown without keys: for thousands of nodes, which take long to balance.
  * "full" is "words" at saturation: nodes have the default limits, and more clients than these admit at once.
+ * "pset" and "pget" are pipelines of 64 Redis clients at the first node, and each command is an operation.
  * hops are the questions of a search for an owner; load is
  * the messages that the busiest node gets, over the mean.
  */
@@ -30,6 +31,7 @@
 #include "checkers/check.h"
 #include "machine.h"
 #include "net.h"
+#include "pipeline.h"
 
 /* Clients for each node: they share its syncs. */
 #define WORKERS	     8
@@ -43,12 +45,16 @@
 /* It is balanced when no border has moved for so long; that is waited for so many times. */
 #define REST_NS	     (10 * ENV_SEC)
 #define RESTS_MAX    100
+/* Redis clients, and the keys of each, which are all written beforehand. */
+#define PIPELINES     64
+#define KEYS_PIPELINE 512
 #define VALUE_LEN    100
 /* Time to measure the nodes in that do nothing for clients. */
 #define IDLE_NS	     (20 * ENV_SEC)
 
-static const char *const kinds[] = { "put", "get", "add", "gap", "grow", "words", "full" };
-enum kind { PUT, GET, ADD, GAP, GROW, WORDS, FULL, KINDS };
+static const char *const kinds[] = { "put",   "get",  "add",  "gap", "grow",
+				     "words", "full", "pset", "pget" };
+enum kind { PUT, GET, ADD, GAP, GROW, WORDS, FULL, PSET, PGET, KINDS };
 
 /**
  * struct load - clients that work one after the other, each with one operation at a time
@@ -59,6 +65,7 @@ enum kind { PUT, GET, ADD, GAP, GROW, WORDS, FULL, KINDS };
  * @left: operations to begin
  * @busy: under way
  * @longest_ns: longest time that an operation took
+ * @engine: the Redis front end of the first node
  * @workers: number of clients
  * @worker: the clients
  */
@@ -70,11 +77,13 @@ struct load {
 	uint64_t left;
 	uint32_t busy;
 	uint64_t longest_ns;
+	struct redis_engine engine;
 	uint32_t workers;
 	struct worker {
 		struct load *load;
 		struct machine *machine;
 		uint64_t since_ns;
+		struct pipeline pipeline;
 		struct dht_op op;
 		struct txn_run run;
 		struct txn_step step;
@@ -118,7 +127,33 @@ static void run_done(struct txn_run *run)
 	worked(run->ctx, run->status);
 }
 
-static int begin(struct worker *w, struct bytes key)
+static void pipeline_done(void *w)
+{
+	worked(w, 0);
+}
+
+static bool is_pipelined(enum kind kind)
+{
+	return kind == PSET || kind == PGET;
+}
+
+/* Count one more operation as begun. Return: the number of its key. */
+static uint64_t take_key(struct load *l)
+{
+	l->left -= l->left > 0;
+	return l->filling ? l->left : rng_below(&l->sim->rng, l->keys);
+}
+
+static void begin_pipeline(struct worker *w)
+{
+	uint64_t keys[PIPELINE_DEPTH];
+
+	for (uint32_t i = 0; i < PIPELINE_DEPTH; i++)
+		keys[i] = take_key(w->load);
+	pipeline_send(&w->pipeline, w->load->filling || w->load->kind == PSET, keys);
+}
+
+static int begin_on(struct worker *w, struct bytes key)
 {
 	bool put = w->load->kind != GET;
 
@@ -140,26 +175,34 @@ static int begin(struct worker *w, struct bytes key)
 	return node_op(w->machine->node, &w->op);
 }
 
-static void work(void *ctx, uint64_t arg)
+static int begin(struct worker *w)
 {
-	struct worker *w = ctx;
 	struct load *l = w->load;
-	uint64_t key;
-	int err;
+	uint64_t key = take_key(l) * 0x9e3779b97f4a7c15ULL;
 
-	if (!l->left)
-		return;
-	l->left--;
-	l->busy++;
-	w->since_ns = l->sim->now_ns;
-	key = (l->filling ? l->left : rng_below(&l->sim->rng, l->keys)) * 0x9e3779b97f4a7c15ULL;
 	memcpy(w->key, &key, sizeof(key));
 	if (l->kind == WORDS || l->kind == FULL)
 		w->key[0] = (uint8_t)('a' + key % 26);
 	/* Numbers apart from texts. */
 	w->key[sizeof(key)] = l->kind == ADD;
+	return begin_on(w, bytes_of(w->key, sizeof(w->key)));
+}
+
+static void work(void *ctx, uint64_t arg)
+{
+	struct worker *w = ctx;
+	struct load *l = w->load;
+	int err = 0;
+
+	if (!l->left)
+		return;
+	l->busy++;
+	w->since_ns = l->sim->now_ns;
 	machine_enter(w->machine);
-	err = begin(w, bytes_of(w->key, sizeof(w->key)));
+	if (is_pipelined(l->kind))
+		begin_pipeline(w);
+	else
+		err = begin(w);
 	machine_leave(w->machine);
 	if (err)
 		worked(w, err);
@@ -220,9 +263,9 @@ static struct sim *grid(uint32_t nodes, enum kind kind)
 	plan.node.balance_min = kind == GROW ? 8 : 0;
 	plan.node.balance_load = 0;
 	plan.node.move_bytes = 1 << 20;
-	plan.node.ops_max = kind == FULL ? 0 : PLAN_OPS_SMALL;
+	plan.node.ops_max = kind >= FULL ? 0 : PLAN_OPS_SMALL;
 	sim_init(s, &plan, false);
-	s->unchecked = kind == GROW || kind == FULL;
+	s->unchecked = kind == GROW || kind >= FULL;
 	return s;
 }
 
@@ -264,6 +307,32 @@ static void load_setup(struct load *l, uint32_t nodes)
 		l->worker[i].load = l;
 		l->worker[i].machine = &l->sim->machines[i % served];
 	}
+}
+
+static void pipelines_setup(struct load *l)
+{
+	struct machine *m = l->sim->machines;
+
+	l->workers = PIPELINES;
+	l->keys = (uint64_t)PIPELINES * KEYS_PIPELINE;
+	machine_enter(m);
+	pipeline_engine_start(&l->engine, m);
+	for (struct worker *w = l->worker; w < l->worker + l->workers; w++) {
+		*w = (struct worker){ .load = l, .machine = m, .pipeline = { pipeline_done, w } };
+		pipeline_connect(&w->pipeline, &l->engine);
+	}
+	machine_leave(m);
+	l->filling = true;
+	work_all(l, l->keys);
+	l->filling = false;
+}
+
+static void pipelines_end(struct load *l)
+{
+	l->sim->machines->mute = true;
+	for (uint32_t i = 0; i < l->workers; i++)
+		redis_client_free(l->worker[i].pipeline.conn);
+	redis_engine_stop(&l->engine);
 }
 
 /* A counter of each node. */
@@ -347,7 +416,7 @@ static void measure(struct load *l, uint64_t operations)
 	uint64_t most = 0;
 
 	/* After a long pause the grid would not be saturated. */
-	sim_run_until(l->sim, l->sim->now_ns + (l->kind == FULL ? 1000 : IDLE_NS));
+	sim_run_until(l->sim, l->sim->now_ns + (l->kind >= FULL ? 1000 : IDLE_NS));
 	from = count_of(l->sim);
 	l->sim->unchecked = true;
 	idle = (struct count){ .messages = from.messages - idle.messages,
@@ -388,7 +457,7 @@ int main(int argc, char **argv)
 		load->kind++;
 	if (!nodes || nodes > PLAN_NODES_MAX || !operations || load->kind == KINDS) {
 		fprintf(stderr,
-			"usage: xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS [SEED]\n");
+			"usage: xos-cost NODES put|get|add|gap|grow|words|full|pset|pget OPERATIONS [SEED]\n");
 		return 2;
 	}
 	load->sim = grid(nodes, load->kind);
@@ -399,8 +468,13 @@ int main(int argc, char **argv)
 	else
 		boot(load->sim, 0, nodes);
 	wait_complete(load->sim);
-	load_setup(load, nodes);
+	if (is_pipelined(load->kind))
+		pipelines_setup(load);
+	else
+		load_setup(load, nodes);
 	measure(load, operations);
+	if (is_pipelined(load->kind))
+		pipelines_end(load);
 	sim_exit(load->sim);
 	free(load->sim);
 	free(load);

@@ -11,7 +11,6 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
-#include <frontends/redis/redis.h>
 #include <frontends/redis/tests/invariants.h>
 #include <frontends/redis/value.h>
 #include <kv/acl/tests/invariants.h>
@@ -19,6 +18,7 @@
 #include "chance.h"
 #include "checkers/check.h"
 #include "machine.h"
+#include "redis_engine.h"
 #include "sharework.h"
 #include "txnwork.h"
 
@@ -53,13 +53,6 @@
 	"return out"
 
 enum redis_op { OP_SCRIPT, OP_EXEC, OP_POP };
-
-/* The Redis engine of a machine; it is started by the first client. */
-struct engine {
-	struct redis *redis;
-	struct acl *acl;
-	void *acl_memory;
-};
 
 /**
  * struct redis_user - a client with one connection and one command at a time
@@ -104,7 +97,7 @@ struct rediswork {
 	struct txnwork log;
 	size_t consumer[2 * TXNS_MAX];
 	uint32_t pops_unknown;
-	struct engine engine[PLAN_NODES_MAX];
+	struct redis_engine engine[PLAN_NODES_MAX];
 	uint32_t n;
 	struct redis_user user[];
 };
@@ -132,42 +125,24 @@ static size_t txn_add(struct sim *s, enum history_outcome outcome)
 	return log->count++;
 }
 
-static void rights_ready(void *ctx)
-{
-	redis_rights_ready(((struct engine *)ctx)->redis);
-}
-
+/* The first client starts the engine of its machine. */
 static struct redis *engine_get(struct machine *m)
 {
-	struct engine *e = &m->sim->rediswork->engine[m->index];
-	struct redis_config config = { .env = &m->env,
-				       .dht = node_dht(m->node),
-				       .txns = node_txns(m->node),
-				       .pubsub = node_pubsub(m->node),
-				       .gc = node_gc(m->node),
-				       .ring = node_ring(m->node),
-				       .limits = { .clients_max = 16,
-						   .pipeline_max = 64,
-						   .works_max = 8,
-						   .args_max = 64,
-						   .request_max = TEXT_MAX,
-						   .multi_bytes_max = TEXT_MAX,
-						   .reads_max = 8,
-						   .snapshot_bytes = m->index % 3 ? 1 : 0 },
-				       .version = "sim" };
-	struct arena arena;
+	struct redis_engine *e = &m->sim->rediswork->engine[m->index];
 
 	if (e->redis) {
 		acl_check(e->acl);
 		return e->redis;
 	}
-	e->acl_memory = calloc(1, acl_arena_size());
-	xassert(e->acl_memory);
-	arena_init(&arena, e->acl_memory, acl_arena_size());
-	e->acl = acl_init(&arena,
-			  &(struct acl_config){ config.env, config.dht, rights_ready, e, true });
-	config.acl = e->acl;
-	xassert(!redis_create(&config, &e->redis));
+	redis_engine_start(e, m,
+			   (struct redis_limits){ .clients_max = 16,
+						  .pipeline_max = 64,
+						  .works_max = 8,
+						  .args_max = 64,
+						  .request_max = TEXT_MAX,
+						  .multi_bytes_max = TEXT_MAX,
+						  .reads_max = 8,
+						  .snapshot_bytes = m->index % 3 ? 1 : 0 });
 	return e->redis;
 }
 
@@ -477,7 +452,7 @@ void rediswork_check_engine(const struct machine *m)
 void rediswork_machine_died(struct machine *m)
 {
 	struct rediswork *w = m->sim->rediswork;
-	struct engine *e = w ? &w->engine[m->index] : NULL;
+	struct redis_engine *e = w ? &w->engine[m->index] : NULL;
 
 	if (!e || !e->redis)
 		return;
@@ -486,10 +461,7 @@ void rediswork_machine_died(struct machine *m)
 		if (u->conn && u->machine == m)
 			user_finish(u, HISTORY_UNKNOWN);
 	}
-	acl_stop(e->acl);
-	redis_destroy(e->redis);
-	free(e->acl_memory);
-	*e = (struct engine){ 0 };
+	redis_engine_stop(e);
 	m->mute = false;
 }
 
