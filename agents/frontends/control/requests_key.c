@@ -189,6 +189,12 @@ void handle_key_get(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
+	if (system_key_secret(m.key)) {
+		control_done(
+			client, m.seq, -EACCES,
+			"this key has the grid's secrets; 'xosctl export' shows the configuration");
+		return;
+	}
 	k = key_start(all, client, m.seq, m.key, bytes_of(NULL, 0), false);
 	if (!k)
 		return;

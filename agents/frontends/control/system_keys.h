@@ -24,6 +24,12 @@ static inline bool system_key_of_topic(struct bytes key)
 	       key.data[PUBSUB_PREFIX_LEN] == TOPIC_CURSOR;
 }
 
+/* The desired state and its history have the secrets, which no key read returns. */
+static inline bool system_key_secret(struct bytes key)
+{
+	return bytes_has_prefix(key, bytes_of(DESIRED_KEY, DESIRED_KEY_LEN));
+}
+
 /* Does a full backup contain this key? The desired state has secrets, so it needs an @admin. */
 static inline bool key_in_backup(struct bytes key, bool admin)
 {

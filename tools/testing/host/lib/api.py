@@ -261,6 +261,9 @@ def internal_keys():
         c.fails(403, "reserved", "keys/delete", **key)
         for kind in "read", "expect", "write", "delete", "test-set", "add", "append", "remove":
             c.fails(403, "reserved", "txn/run", steps=[{"kind": kind, **key, **operands(kind)}])
+    for key in b"\0xos\0desired", b"\0xos\0desired-history/1":
+        root.fails(403, "secrets", "keys/get", **raw(key))
+    root.fails(400, "system", "keys/range", system=True, subkeys=True)
     c.fails(403, "reserved", "keys/range", **raw(record, "from"))
     c.ok("keys/put", key="z", value="last")
     for end in {}, raw(b"\xff\xff", "to"):
