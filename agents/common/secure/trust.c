@@ -109,9 +109,10 @@ static bool is_of_user(const struct cert_who *who)
 
 bool trust_cert_revoked(const struct trust *t, const struct cert_who *who)
 {
-	return trust_revoked(t, &who->id, who->seq) ||
-	       (who->role == SECURE_ROLE_CLIENT && !is_of_user(who) &&
-		who->not_before <= records_name_revoked(t->records, who->name));
+	bool by_name = who->role == SECURE_ROLE_CLIENT && !is_of_user(who);
+	int64_t revoked_s = by_name ? records_name_revoked(t->records, who->name) : 0;
+
+	return trust_revoked(t, &who->id, who->seq) || (revoked_s && who->not_before <= revoked_s);
 }
 
 int64_t trust_first_valid_s(const struct trust *t, const struct cert_who *who, int64_t now_s)

@@ -163,6 +163,8 @@ reads_anew() { [ "$(by_password 2 alice2 get wiki:home)" = text ]; }
 wait_until 30 reads_anew
 run_fail "but not those of the name's next user, wherever it was deleted" reads_wiki
 is "$(redis 2 --cert desktop/certificate.pem --key desktop/key.pem get wiki:home)" text "one that was issued since has them"
+on 1 vo issue client bob out bob >/dev/null && on 1 user add bob read wiki: out bob2 >/dev/null && on 2 user del bob >/dev/null
+matches "$(on 1 vo show | grep -wE 'alice|bob' | xargs)" 'alice.* good .*bob.* revoked$' "the authority shows which are revoked"
 
 agent_stop 3
 agent_stop 1

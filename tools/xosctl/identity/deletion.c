@@ -41,10 +41,18 @@ bool user_stage_unmap(struct update *u, struct user_view view, const char *name,
 	return u->n > before;
 }
 
+/* A certificate that followed an earlier revocation may begin after the present time. */
+struct xos_id user_name_revocation(struct user_view view, const char *name)
+{
+	int64_t after_s = records_name_revoked(view.records, name) + 1, now_s = time(nullptr);
+
+	return records_name_id(name, now_s > after_s ? now_s : after_s);
+}
+
 /* Certificates from "vo issue" would get the permissions of the name's next user. */
 static void stage_name_revocation(struct update *u, struct user_view view, const char *name)
 {
-	const struct xos_id id = records_name_id(name, time(nullptr));
+	const struct xos_id id = user_name_revocation(view, name);
 
 	if (!user_view_revoked(view, &id))
 		*SCRATCH_PUSH(u) = (struct desired_change){

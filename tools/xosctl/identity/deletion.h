@@ -16,6 +16,9 @@ bool user_stage_unmap(struct update *u, struct user_view view, const char *name,
  */
 [[nodiscard]] int user_stage_deletion(struct update *u, struct user_view view, const char *name);
 
+/* The identity whose revocation ends all client certificates that @name has now. */
+struct xos_id user_name_revocation(struct user_view view, const char *name);
+
 /* Remove all rules of deleted users. This follows the other changes of the rules in @u. */
 [[nodiscard]] int users_stage_rules_removal(struct update *u, const struct name_list *names);
 

@@ -160,7 +160,7 @@ static int revoke_credentials(struct job *j,
 			status = status ?: id_list_add(&ids, &c.id);
 	}
 	if (!chosen) {
-		const struct xos_id name = records_name_id(j->args.name, time(nullptr));
+		const struct xos_id name = user_name_revocation(j->view, j->args.name);
 
 		status = status ?: id_list_add(&ids, &name);
 	}

@@ -40,7 +40,7 @@
  * struct authority_record - somebody who got a certificate
  * @who: what the newest one says
  * @signer: sequence number of the authority that signed it; at most that, if an old release did
- * @key_s: of an issuer: when its key was generated; 0 if an old release did that
+ * @key_s: of an issuer: when its key was generated; of a client: its not_before. 0 if an old release did that
  * @revoked: all of them are revoked
  */
 struct authority_record {

@@ -49,6 +49,8 @@ static int parse_line(const struct authority *a, const char *line, struct author
 		return -EBADMSG;
 	r->who.role = secure_role_parse(role);
 	strcpy(r->who.vo, a->self.vo);
+	if (r->who.role == SECURE_ROLE_CLIENT)
+		r->who.not_before = r->key_s;
 	r->revoked = trust_revoked(&a->trust, &r->who.id, CERT_SEQ_ALL);
 	return r->who.role == SECURE_ROLE_NONE ? -EBADMSG : 0;
 }
@@ -114,8 +116,7 @@ int authority_write_issued(const struct authority *a, char *reason)
 
 bool authority_record_revoked(const struct authority *a, const struct authority_record *r)
 {
-	return trust_revoked(&a->trust, &r->who.id, r->who.seq) ||
-	       r->signer < trust_oldest_seq(&a->trust);
+	return trust_cert_revoked(&a->trust, &r->who) || r->signer < trust_oldest_seq(&a->trust);
 }
 
 /* By identity, or without one the latest record of that name and role. */
@@ -190,6 +191,8 @@ int authority_record(struct authority *a, struct cert_who *who, bool new_key, ui
 	r->signer = a->self.seq;
 	if (new_key && who->role == SECURE_ROLE_ISSUER)
 		r->key_s = now_s;
+	else if (who->role == SECURE_ROLE_CLIENT)
+		r->key_s = who->not_before;
 	/* Noted before it exists: what was made is never forgotten. */
 	return authority_write_issued(a, reason);
 }
