@@ -79,6 +79,7 @@ attribute-sets:
       - { name: step, type: u32, enum: operation-step, required: true, doc: How far it is. }
       - { name: previous, type: u64, required: true, doc: The group that had the name. }
       - { name: created, type: u64, required: true, doc: The new group; 0 until it is known. }
+      - { name: differs, type: flag, doc: The replay of the backup's log has given other results. }
   - name: operation-restore
     doc: The words of a restore in place. The backup is an upload.
     attributes:

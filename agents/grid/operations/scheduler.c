@@ -104,7 +104,8 @@ void scheduler_job_ended(struct scheduler *c, uint32_t task,
 
 	xassert(t->nonce && t->job != TASK_IDLE);
 	t->job = TASK_IDLE;
-	if (!result || !operation_has_ended(result->state))
+	t->died = !result || !operation_has_ended(result->state);
+	if (t->died)
 		return;
 	t->state = result->state;
 	t->status = result->status;
@@ -212,8 +213,13 @@ static enum scheduler_action give_up(struct scheduler *c, const struct view *v,
 static enum scheduler_action advance_idle(struct scheduler *c, const struct view *v,
 					  struct operation_task *t, struct operation op)
 {
-	if (t->state && op.r.has_replacement && !t->settled && !MUTANT(operation_ends_unsettled)) {
+	bool unsettled = t->state && !t->settled && !MUTANT(operation_ends_unsettled);
+
+	/* Jobs that die at once must not use up the attempts before another node can adopt it. */
+	if (op.r.has_replacement &&
+	    (unsettled || (t->died && op.r.attempts > OPERATION_ATTEMPTS_MAX))) {
 		t->state = 0;
+		t->died = false;
 		t->paused_ns = v->now_ns + OPERATION_PAUSE_NS;
 	}
 	if (v->now_ns < t->paused_ns)

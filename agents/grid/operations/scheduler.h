@@ -43,6 +43,7 @@ enum task_job { TASK_IDLE, TASK_RUNNING, TASK_STOPPING };
  * @id: 0 until its entry has been seen
  * @attempt: the number of its latest job
  * @job: the state of that job
+ * @died: it has ended without a result
  * @state: the job's result, if that is a final state
  * @status: see &wire_operation_result
  * @version: the same
@@ -59,6 +60,7 @@ struct operation_task {
 	uint64_t id;
 	uint32_t attempt;
 	enum task_job job;
+	bool died;
 	uint32_t state;
 	uint32_t status;
 	uint64_t version;

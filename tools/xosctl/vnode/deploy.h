@@ -47,6 +47,8 @@ int vnode_open_patient(struct client **out);
 void vnode_report_unknown(struct bytes name, int status);
 /* Fails only if the service is known not to start. */
 int vnode_await_start(struct bytes name);
+/* Succeeds only if it is seen to start, for which it gets PATIENT_MS. */
+int vnode_require_start(struct bytes name);
 
 /* Record which group has @name now. Prints nothing. */
 void vnode_identify(const char *name);

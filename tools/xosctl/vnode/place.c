@@ -74,21 +74,42 @@ int vnode_describe(struct bytes name, struct vnode_info *out)
 	return status ?: agent_verdict(c, vnode_describe_call(c, name, vnode_info_item, out));
 }
 
-int vnode_await_start(struct bytes name)
+/* Without @patient it ends at the first failed call. *@started: the start was seen. */
+static int poll_start(struct bytes name, bool patient, bool *started)
 {
+	uint32_t limit_ms = patient && xosctl.timeout_ms == XOSCTL_TIMEOUT_MS ? PATIENT_MS :
+										xosctl.timeout_ms;
+	time_t until = time(NULL) + limit_ms / 1000;
 	struct vnode_info info;
 	struct client *c;
 	int status = agent_open(AGENT_VNODED, &c);
 
-	for (uint32_t ms = 0; status == EXIT_OK && ms < xosctl.timeout_ms; ms += POLL_MS) {
-		if (vnode_describe_call(c, name, vnode_info_item, &info) || info.m.started)
+	*started = false;
+	while (status == EXIT_OK && time(NULL) <= until) {
+		int err = vnode_describe_call(c, name, vnode_info_item, &info);
+
+		*started = !err && info.m.started;
+		if (*started || (err && (!patient || err == -ENOENT || !*c->text)))
 			break;
-		if (info.m.failure.len)
+		if (!err && info.m.failure.len)
 			return fail(EXIT_REFUSED, "the service does not start: %.*s",
 				    (int)info.m.failure.len, (const char *)info.m.failure.data);
 		pause_ms(POLL_MS);
 	}
 	return status;
+}
+
+int vnode_await_start(struct bytes name)
+{
+	return poll_start(name, false, &(bool){});
+}
+
+int vnode_require_start(struct bytes name)
+{
+	bool started;
+	int status = poll_start(name, true, &started);
+
+	return status || started ? status : fail(EXIT_TIMEOUT, "the service has not started");
 }
 
 bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int *status)

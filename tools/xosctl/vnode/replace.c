@@ -6,6 +6,7 @@
 #include <vnode/container/vnode.h>
 
 #include "backup/check.h"
+#include "backup/lack.h"
 #include "deploy.h"
 #include "failure.h"
 #include "machine_names.h"
@@ -89,11 +90,11 @@ static enum holder_condition await_start(struct vnode_restore *r, uint64_t group
 	int status;
 
 	failure_options.quiet = false;
-	status = is_program ? program_await_new(&program, true) : vnode_await_start(r->name);
+	status = is_program ? program_await_new(&program, true) : vnode_require_start(r->name);
 	if (status != EXIT_OK)
 		return status == EXIT_REFUSED ? HOLDER_FAILING : HOLDER_SILENT;
-	if (r->replicas)
-		vnode_restore_await_copies(r);
+	if (r->replicas && !vnode_restore_await_copies(r))
+		lack_add(&r->lacks, "%s still lacks replicas", scratch_text(r->name));
 	return HOLDER_STARTED;
 }
 
@@ -135,11 +136,13 @@ static void report_kept(const struct vnode_restore *r, const char *why)
 		      why, scratch_text(r->name), r->replacement->m.previous);
 }
 
-static void purge(const struct vnode_restore *r)
+static void purge(const struct vnode_restore *r, struct holder h)
 {
 	int err = 0;
 
-	if (r->replicas && !vnode_restore_has_replicas(r))
+	if (h.group != r->replacement->m.created || h.condition == HOLDER_SILENT)
+		report_kept(r, "the restored virtual node does not respond");
+	else if (r->replicas && !vnode_restore_has_replicas(r))
 		report_kept(r, "the restored service lacks replicas");
 	else if (vnode_request_undeletion(
 			 (struct wire_deploy_undelete){ .name = r->name,
@@ -203,7 +206,7 @@ static int act(struct vnode_restore *r, enum holder_condition *seen, bool last)
 	case REPLACEMENT_UNDELETE:
 		return undelete(r, last);
 	case REPLACEMENT_PURGE:
-		purge(r);
+		purge(r, h);
 		break;
 	case REPLACEMENT_YIELD:
 		report_kept(r, "another command has taken the name");
@@ -242,9 +245,9 @@ int replace_settle(struct vnode_restore *r, int status)
 {
 	struct replacement *x = r->replacement;
 	const char *name = scratch_text(r->name);
-	int settling = act_until_settled(r, status == EXIT_OK	   ? HOLDER_STARTED :
-					    status == EXIT_REFUSED ? HOLDER_FAILING :
-								     HOLDER_WHOLE);
+	enum holder_condition failed = status == EXIT_REFUSED && !x->served ? HOLDER_FAILING :
+									      HOLDER_WHOLE;
+	int settling = act_until_settled(r, status == EXIT_OK ? HOLDER_STARTED : failed);
 
 	if (x->settled && x->m.step == WIRE_OPERATION_STEP_KEEPING)
 		return EXIT_OK;

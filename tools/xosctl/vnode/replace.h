@@ -10,11 +10,16 @@
 
 #include "vnode_backup.h"
 
+#define REPLAY_DIFFERS                                                                           \
+	"the log replays with other results than it records; the service continues with these, " \
+	"so values that clients have seen may have changed"
+
 /**
  * struct replacement - zeroed but for @store
  * @store: stores @m with @step in the operation, and may set the next two; NULL without an operation
  * @cancelling: the operation was cancelled
  * @lost: it has a later attempt
+ * @served: the new group has started, so clients may have written to it
  * @m: how far it is
  * @settled: it is finished or undone
  */
@@ -22,6 +27,7 @@ struct replacement {
 	int (*store)(struct replacement *x, uint32_t step);
 	bool cancelling;
 	bool lost;
+	bool served;
 	struct wire_operation_replacement m;
 	bool settled;
 };

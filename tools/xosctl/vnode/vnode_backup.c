@@ -38,9 +38,6 @@
 #define TRIES_MAX 600
 /* Snapshots that may replace each other while one is read. */
 #define NEWER_MAX 20
-#define REPLAY_DIFFERS                                                                           \
-	"the log replays with other results than it records; the service continues with these, " \
-	"so values that clients have seen may have changed"
 
 /* --- backup ----------------------------------------------------------------------------- */
 
@@ -578,11 +575,15 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	final = !m.backed.entries && !r->kept;
 	status = replace_record(r, made.group, final)	?:
 			 send_chunks(f, &m, made.group) ?:
-							  vnode_await_start(name);
+							  vnode_require_start(name);
 	if (status != EXIT_OK)
 		vnode_discard(name, true, made.group);
-	else if (m.backed.entries)
+	else if (r->replacement)
+		r->replacement->served = true;
+	if (status == EXIT_OK && m.backed.entries)
 		status = resume(name, &differs);
+	if (r->replacement)
+		r->replacement->m.differs = differs;
 	if (status == EXIT_OK && r->present && !r->definition)
 		status = keep_definition(r);
 	if (status == EXIT_OK && !final)

@@ -5,6 +5,7 @@
  */
 #include "attempt.h"
 
+#include "backup/lack.h"
 #include "failure.h"
 #include "retry.h"
 #include "vnode/replace.h"
@@ -75,6 +76,8 @@ static int settle(struct attempt *a, struct vnode_restore *r, const struct opera
 	r->name = a->x.m.vnode;
 	snprintf(failure_first, sizeof(failure_first), "%s", scratch_text(op->r.failure));
 	status = replace_settle(r, EXIT_TIMEOUT);
+	if (status == EXIT_OK && a->x.m.differs)
+		lack_add(&r->lacks, "%s: " REPLAY_DIFFERS, scratch_text(r->name));
 	if (status == EXIT_OK || !a->x.settled)
 		return status;
 	if (a->x.cancelling)

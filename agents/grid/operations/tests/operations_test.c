@@ -755,6 +755,21 @@ static void test_restore_that_always_dies_is_given_up(void **state)
 	assert_int_equal(groups[1].fate, GROUP_DELETED);
 }
 
+/* Its attempts would otherwise be over before its lease, and no other node could help. */
+static void test_restore_whose_jobs_die_is_adopted(void **state)
+{
+	struct command *c;
+
+	begin(2);
+	c = restore(0, true, false);
+	run_until_deleted();
+	for (uint32_t i = 0; i < OPERATION_SETTLINGS_MAX && entry_of(c).r.node.b[0] == 1; i++) {
+		kill_jobs();
+		run_until_job();
+	}
+	assert_int_equal(entry_of(c).r.node.b[0], 2);
+}
+
 static void inject_machine_fault(struct node *n)
 {
 	const uint32_t fault = below(16);
@@ -843,6 +858,7 @@ int main(void)
 		cmocka_unit_test(test_earlier_attempt_is_fenced),
 		cmocka_unit_test(test_restore_is_left_to_a_machine_with_vnoded),
 		cmocka_unit_test(test_restore_that_always_dies_is_given_up),
+		cmocka_unit_test(test_restore_whose_jobs_die_is_adopted),
 		cmocka_unit_test(test_random_faults),
 	};
 
