@@ -262,7 +262,8 @@ static struct sim *grid(uint32_t nodes, enum kind kind)
 	plan.no_modules = true;
 	plan.node.balance_min = kind == GROW ? 8 : 0;
 	plan.node.balance_load = 0;
-	plan.node.move_bytes = 1 << 20;
+	/* As in xosd, the keys of the pipelines fit the table of recent changes. */
+	plan.node.move_bytes = is_pipelined(kind) ? 1 << 28 : 1 << 20;
 	plan.node.ops_max = kind >= FULL ? 0 : PLAN_OPS_SMALL;
 	sim_init(s, &plan, false);
 	s->unchecked = kind == GROW || kind >= FULL;
@@ -325,6 +326,7 @@ static void pipelines_setup(struct load *l)
 	l->filling = true;
 	work_all(l, l->keys);
 	l->filling = false;
+	sim_run_until(l->sim, l->sim->now_ns + ENV_SEC);
 }
 
 static void pipelines_end(struct load *l)

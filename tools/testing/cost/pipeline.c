@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pipeline.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+
 #include <common/base/assert.h>
 
 #define TEN   "xxxxxxxxxx"
@@ -28,7 +31,10 @@ static void output(void *ctx, struct bytes data)
 {
 	struct pipeline *p = ctx;
 
-	xassert(data.len <= p->awaited && data.data[0] != '-');
+	if (data.len > p->awaited || data.data[0] == '-') {
+		fprintf(stderr, "xos-cost: a command failed: %.*s", (int)data.len, data.data);
+		exit(1);
+	}
 	p->awaited -= data.len;
 	if (!p->awaited)
 		p->done(p->ctx);
