@@ -31,13 +31,22 @@ union letter_entry {
 	struct wire_dht_read read;
 	struct wire_txn_answer answer;
 	struct wire_dht_read_answer item;
+	struct wire_kv_check check;
+	struct wire_kv_check_answer check_answer;
 };
 
 static inline const struct wire_msg *letter_type(enum entry_kind kind)
 {
-	if (kind == ENTRY_ASK || kind == ENTRY_READ)
-		return kind == ENTRY_ASK ? &wire_txn_ask_msg : &wire_dht_read_msg;
-	return kind == ENTRY_ANSWER ? &wire_txn_answer_msg : &wire_dht_read_answer_msg;
+	static const struct wire_msg *const types[] = {
+		[ENTRY_ASK] = &wire_txn_ask_msg,
+		[ENTRY_READ] = &wire_dht_read_msg,
+		[ENTRY_ANSWER] = &wire_txn_answer_msg,
+		[ENTRY_READ_ANSWER] = &wire_dht_read_answer_msg,
+		[ENTRY_CHECK] = &wire_kv_check_msg,
+		[ENTRY_CHECK_ANSWER] = &wire_kv_check_answer_msg,
+	};
+
+	return types[kind];
 }
 
 static inline struct bytes letter_bytes(const struct letter *l)
@@ -86,7 +95,7 @@ static inline void letter_entry_complete(const struct letter *l, union letter_en
 		a->has_holder_age = a->has_holder_writer = a->holder_age;
 		a->has_accepted_proposer = a->has_accepted_round;
 		a->has_latest = a->latest;
-	} else {
+	} else if (l->kind == ENTRY_READ_ANSWER) {
 		e->item.has_epochs = e->item.epochs.len;
 	}
 }
@@ -147,7 +156,7 @@ static inline struct letter *letter_pack(const struct letter *l)
 	xassert(!err);
 	entry_put(&b, &(struct entry_context){ 0 }, l->kind, &e);
 	like.requests.entries = like.results.entries = buf_bytes(&b);
-	if (l->kind == ENTRY_ASK || l->kind == ENTRY_READ)
+	if (l->kind == ENTRY_ASK || l->kind == ENTRY_READ || l->kind == ENTRY_CHECK)
 		return letter_encode(&like, &wire_kv_requests_msg, h.flags, &like.requests);
 	return letter_encode(&like, &wire_kv_results_msg, h.flags, &like.results);
 }

@@ -247,6 +247,7 @@ void commit_validate(struct work *w)
 		if (s->known)
 			span_again(s);
 	}
+	guesses_check(w);
 	work_read(w);
 }
 

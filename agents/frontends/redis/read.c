@@ -2,6 +2,7 @@
 /* The reads of a transaction. It has at most WORK_WINDOW in flight, and queues while the node has no capacity. */
 #include <frontends/redis/redis_priv.h>
 #include <frontends/redis/keyspace/system.h>
+#include <kv/api/check.h>
 
 /* Bytes from which on a span with a limit ends before it. */
 #define SPAN_BYTES (4UL * 1024 * 1024)
@@ -80,6 +81,12 @@ static bool item_wants_whole(struct dht_op *op, uint32_t len)
 	return class_reach(item->work);
 }
 
+/* A transaction that writes, or has lost before, enters the wait queues of its keys. */
+static bool takes_turns(const struct work *w)
+{
+	return w->batch.writes || (w->job.retry.lost && !w->job.retry.guard);
+}
+
 static int item_read(struct item *item)
 {
 	struct work *w = item->work;
@@ -98,16 +105,79 @@ static int item_read(struct item *item)
 				     .wants_whole = item_wants_whole,
 				     .fallback = item->advisory && redis_key_is_system(item->key),
 				     .brief = !item->whole || work_validates(w) };
-	/*
-	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,
-	 * the queue of its collection's key is enough.
-	 */
-	if ((w->batch.writes || (w->job.retry.lost && !w->job.retry.guard)) && !item->advisory &&
-	    item->key.data[0] != REDIS_HIDDEN)
+	/* For an element, the wait queue of its collection's key is enough. */
+	if (takes_turns(w) && !item->advisory && item->key.data[0] != REDIS_HIDDEN)
 		item->op->age = w->job.retry.age;
 	err = read_start(w, item->op);
 	item->reading = !err;
 	return err;
+}
+
+/* The guesses that one check confirms. Until it has ended they count as checked. */
+struct guess_check {
+	struct dht_check check;
+	struct cds_hlist_node node;
+	struct work *work;
+	uint64_t asked;
+	struct item *item[];
+};
+
+static void check_done(struct dht_check *check)
+{
+	struct guess_check *c = check->ctx;
+	struct work *w = c->work;
+
+	cds_hlist_del(&c->node);
+	for (uint64_t rest = c->asked; rest; rest &= rest - 1) {
+		struct item *item = c->item[__builtin_ctzll(rest)];
+
+		item->checked = check->holds & rest & -rest;
+		item->guessed = !item->checked;
+	}
+	if (check->holds != c->asked)
+		w->reads.at = 0;
+	w->reads.pending--;
+	work_read(w);
+}
+
+static void check_start(struct work *w, struct item *const *items, uint32_t n)
+{
+	struct guess_check *c = work_mem(w, &w->keep, sizeof(*c) + n * sizeof(*c->item));
+	struct dht_check_key keys[DHT_CHECK_KEYS_MAX];
+
+	if (!c)
+		return;
+	*c = (struct guess_check){ .check = { .done = check_done, .ctx = c }, .work = w };
+	for (uint32_t i = 0; i < n; i++) {
+		c->item[i] = items[i];
+		keys[i] = (struct dht_check_key){ items[i]->key, items[i]->version };
+	}
+	c->asked = dht_check_start(w->r->config.dht, &c->check, keys, n);
+	if (!c->asked)
+		return;
+	for (uint32_t i = 0; i < n; i++)
+		items[i]->checked = c->asked >> i & 1;
+	cds_hlist_add_head(&c->node, &w->reads.checks);
+	w->reads.pending++;
+}
+
+void guesses_check(struct work *w)
+{
+	struct item *items[DHT_CHECK_KEYS_MAX];
+	uint32_t n = 0;
+
+	if (takes_turns(w) || w->snapshot.state >= SNAPSHOT_PINNED || w->snapshot.fixed_at)
+		return;
+	for (uint32_t i = 0; i < w->items_n && w->reads.pending < WORK_WINDOW; i++) {
+		struct item *item = w->item[i];
+
+		if (item->guessed && item->wanted && !item->checked && !item->advisory)
+			items[n++] = item;
+		if (n == DHT_CHECK_KEYS_MAX || (n >= DHT_CHECK_KEYS_MIN && i + 1 == w->items_n)) {
+			check_start(w, items, n);
+			n = 0;
+		}
+	}
 }
 
 static bool span_grow(struct span *s, uint32_t need)
@@ -335,6 +405,10 @@ void span_stop(struct span *s)
 
 void work_reads_stop(struct work *w)
 {
+	struct guess_check *c;
+
+	cds_hlist_for_each_entry_2(c, &w->reads.checks, node) dht_check_stop(&c->check);
+	CDS_INIT_HLIST_HEAD(&w->reads.checks);
 	for (uint32_t i = 0; i < w->items_n && w->reads.pending; i++) {
 		if (!w->item[i]->reading)
 			continue;

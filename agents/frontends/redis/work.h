@@ -3,6 +3,8 @@
 #ifndef _XOS_REDIS_WORK_H
 #define _XOS_REDIS_WORK_H
 
+#include <urcu/hlist.h>
+
 #include <common/base/bounds.h>
 #include <common/base/index.h>
 #include <common/base/list.h>
@@ -355,12 +357,14 @@ struct work_set {
  * @at: first item that may have to be read
  * @pending: reads in flight
  * @unread: spans whose next page is to be requested
+ * @checks: those of the reads in flight that confirm several guesses
  * @changed: something that was read again has another version
  */
 struct work_reads {
 	uint32_t at;
 	uint32_t pending;
 	struct cds_list_head unread;
+	struct cds_hlist_head checks;
 	bool changed;
 };
 
@@ -538,6 +542,8 @@ void batches_free(struct redis *r);
 void work_read(struct work *w);
 /* Has the last pass requested something? To be called before work_read(). */
 bool work_has_unread(struct work *w);
+/* At the start of a validation: confirm the guesses in groups, as far as that is possible. */
+void guesses_check(struct work *w);
 void work_reads_stop(struct work *w);
 void span_stop(struct span *s);
 

@@ -307,6 +307,10 @@ struct dht_config {
 	  "reads of clients that ended after one round trip to the replicas asked first");         \
 	X(ungrouped_reads, "dht_ungrouped_reads",                                                  \
 	  "requests of reads to further replicas, because the first ones were late or refused");   \
+	X(checked, "dht_checked", "reads that a check of several keys' versions has settled");     \
+	X(disputed, "dht_disputed", "keys that such a check has not confirmed");                   \
+	X(checks_full, "dht_checks_full",                                                          \
+	  "checks that were not made because too many were in flight");                            \
 	X(groups_full, "dht_groups_full", "reads that found all slots for short values in use");   \
 	X(batches, "dht_batches", "messages with requests that were sent to replicas");            \
 	X(batch_entries, "dht_batch_entries", "requests in those messages");                       \

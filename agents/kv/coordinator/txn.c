@@ -40,9 +40,11 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 {
 	struct txns *t = arena_alloc(arena, sizeof(*t));
 	const struct replica_recovery recovery = txn_recovery_of(t);
-	const struct rpc_client client = {
-		.txns = t, .count = &t->count, .txn = txn_leg_answer, .read = dht_leg_read_answer
-	};
+	const struct rpc_client client = { .txns = t,
+					   .count = &t->count,
+					   .txn = txn_leg_answer,
+					   .read = dht_leg_read_answer,
+					   .check = dht_check_answer };
 
 	xassert(cfg->txns_max && cfg->txns_max <= UINT16_MAX);
 	t->env = home->env;

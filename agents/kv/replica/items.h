@@ -45,6 +45,8 @@ struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s);
 int dht_stored_replace(struct wire_dht_stored *s, const struct wire_dht_record *item,
 		       struct buf *out);
 int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r);
+/* Is the item durable and not in doubt, so that it counts for a read without further steps? */
+bool replica_settled(const struct dht *dht, struct bytes key, const struct wire_dht_stored *s);
 /* Acknowledge a write-back if the replica has that very version. The value in @q is not used. */
 void replica_write_confirm(struct dht *dht, const struct env_peer *from,
 			   const struct wire_dht_write *q);

@@ -140,8 +140,7 @@ int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dh
 	return wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), r) ? -EIO : 0;
 }
 
-/* Is the item durable and not in doubt, so that it counts for a read without further steps? */
-static bool stored_settled(const struct dht *dht, struct bytes key, const struct wire_dht_stored *s)
+bool replica_settled(const struct dht *dht, struct bytes key, const struct wire_dht_stored *s)
 {
 	return (!stored_doubt(s, 0) || MUTANT(hot_admits_in_doubt)) && !dht_given_up(s) &&
 	       (!is_unsynced(dht, key) || MUTANT(hot_admits_unsynced));
@@ -169,7 +168,7 @@ bool dht_replica_cacheable(struct dht *dht, struct bytes key, struct wire_dht_st
 
 	if (err)
 		return err == -ENOENT;
-	return stored_settled(dht, key, s);
+	return replica_settled(dht, key, s);
 }
 
 int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item)

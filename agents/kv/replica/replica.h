@@ -3,6 +3,7 @@
 #ifndef _XOS_KV_REPLICA_REPLICA_H
 #define _XOS_KV_REPLICA_REPLICA_H
 
+#include <kv/api/check.h>
 #include <kv/api/node_txn.h>
 #include <kv/base/context.h>
 #include <kv/base/protocol.h>
@@ -73,6 +74,9 @@ void replica_read(struct dht *dht, const struct replica_origin *from, const stru
 /* Serve a single read. @wait is REPLICA_DEFERRED if it has waited in its key's queue. */
 void replica_read_one(struct dht *dht, const struct replica_origin *from,
 		      const struct wire_dht_read *q, enum replica_wait wait);
+/* Return: a bit for each key that a read would find at its version, and settled. @epochs are those of all. */
+uint64_t replica_confirm(struct dht *dht, uint8_t class, const struct dht_check_key *keys,
+			 uint32_t n, struct ring_epochs *epochs);
 /* Take a scan, a write-back, or a message about pins, watches, guards or repair. Return: false for others. */
 bool replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 void txn_probe_answered(struct replica *rp, const struct wire_txn_probe_answer *a);

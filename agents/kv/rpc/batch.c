@@ -172,6 +172,11 @@ int rpc_read(struct rpc *rpc, const struct env_peer *to, const struct wire_dht_r
 	return request_add(rpc, to, ENTRY_READ, q, when, true);
 }
 
+int rpc_ask_check(struct rpc *rpc, const struct env_peer *to, const struct wire_kv_check *q)
+{
+	return request_add(rpc, to, ENTRY_CHECK, q, RPC_READS, true);
+}
+
 int rpc_send(struct rpc *rpc, const struct env_peer *to, const struct wire_msg *msg, const void *m)
 {
 	struct rpc_batch *b = rpc_peer_get(rpc, to)->batch[RPC_REQUESTS];
@@ -204,6 +209,11 @@ static void read_result(const struct replica_origin *to, const struct wire_dht_r
 			enum replica_wait wait)
 {
 	result_add(to, ENTRY_READ_ANSWER, a, wait);
+}
+
+void rpc_check_result(const struct replica_origin *to, const struct wire_kv_check_answer *a)
+{
+	result_add(to, ENTRY_CHECK_ANSWER, a, REPLICA_AT_ONCE);
 }
 
 const struct replica_sink rpc_batch_sink = { .txn = txn_result, .read = read_result };

@@ -436,6 +436,57 @@ static void item_take(struct entry_reader *in, uint8_t class, uint32_t flags,
 		a->record.value = take_value(in);
 }
 
+/* --- checks -------------------------------------------------------------------------- */
+
+struct bytes check_keys_put(const struct dht_check_key *keys, uint32_t n, uint8_t *mem)
+{
+	uint8_t *at = mem;
+
+	for (const struct dht_check_key *k = keys; k < keys + n; k++)
+		at = put64(put64(put_string(at, k->key), k->version.counter), k->version.writer);
+	return bytes_of(mem, (size_t)(at - mem));
+}
+
+uint32_t check_keys_take(struct bytes encoded, struct dht_check_key keys[DHT_CHECK_KEYS_MAX])
+{
+	struct entry_reader in = { .rest = encoded };
+	uint32_t n = 0;
+
+	for (; in.rest.len && n < DHT_CHECK_KEYS_MAX; n++) {
+		keys[n].key = take_string(&in, RING_KEY_MAX);
+		keys[n].version.counter = take64(&in);
+		keys[n].version.writer = take64(&in);
+	}
+	return in.bad || in.rest.len ? 0 : n;
+}
+
+static uint8_t *check_put(uint8_t *at, const struct wire_kv_check *q)
+{
+	return put_string(put64(put_head(at, ENTRY_CHECK, q->class, 0), q->op), q->keys);
+}
+
+static void check_take(struct entry_reader *in, uint8_t class, struct wire_kv_check *q)
+{
+	q->class = class;
+	q->op = take64(in);
+	q->keys = take_string(in, WIRE_KV_CHECK_LEN);
+}
+
+static uint8_t *check_answer_put(uint8_t *at, const struct wire_kv_check_answer *a)
+{
+	at = put64(put_head(at, ENTRY_CHECK_ANSWER, a->class, 0), a->op);
+	return put_string(put64(at, a->holds), a->epochs);
+}
+
+static void check_answer_take(struct entry_reader *in, uint8_t class,
+			      struct wire_kv_check_answer *a)
+{
+	a->class = class;
+	a->op = take64(in);
+	a->holds = take64(in);
+	a->epochs = take_string(in, (size_t)RING_EPOCHS_LEN);
+}
+
 /* --- any entry ----------------------------------------------------------------------- */
 
 size_t entry_len(enum entry_kind kind, const void *entry)
@@ -448,6 +499,8 @@ size_t entry_len(enum entry_kind kind, const void *entry)
 		       (q->has_value ? q->value.len : 0);
 	case ENTRY_READ:
 		return ENTRY_FIXED_MAX + ((const struct wire_dht_read *)entry)->key.len;
+	case ENTRY_CHECK:
+		return ENTRY_FIXED_MAX + ((const struct wire_kv_check *)entry)->keys.len;
 	case ENTRY_READ_ANSWER:
 		return ENTRY_FIXED_MAX +
 		       ((const struct wire_dht_read_answer *)entry)->record.value.len;
@@ -466,8 +519,12 @@ void entry_put(struct buf *out, struct entry_context *last, enum entry_kind kind
 		at = read_put(at, entry);
 	else if (kind == ENTRY_ANSWER)
 		at = answer_put(at, last, entry);
-	else
+	else if (kind == ENTRY_READ_ANSWER)
 		at = item_put(at, last, entry);
+	else if (kind == ENTRY_CHECK)
+		at = check_put(at, entry);
+	else
+		at = check_answer_put(at, entry);
 	out->len = (size_t)(at - out->data);
 	xassert(out->len <= out->cap);
 }
@@ -486,6 +543,10 @@ bool entry_take(struct entry_reader *in, void *entry)
 		answer_take(in, class, flags, entry);
 	else if (kind == ENTRY_READ_ANSWER)
 		item_take(in, class, flags, entry);
+	else if (kind == ENTRY_CHECK)
+		check_take(in, class, entry);
+	else if (kind == ENTRY_CHECK_ANSWER)
+		check_answer_take(in, class, entry);
 	else
 		reader_fail(in);
 	return !in->bad;

@@ -8,9 +8,17 @@
 
 #include <common/wire/generated/kv.h>
 #include <common/wire/generated/txn.h>
+#include <kv/api/check.h>
 
-/* The first byte of an entry: txn-ask, dht-read, txn-answer or dht-read-answer. */
-enum entry_kind { ENTRY_ASK = 1, ENTRY_READ, ENTRY_ANSWER, ENTRY_READ_ANSWER };
+/* The first byte of an entry: txn-ask, dht-read, txn-answer, dht-read-answer, kv-check or kv-check-answer. */
+enum entry_kind {
+	ENTRY_ASK = 1,
+	ENTRY_READ,
+	ENTRY_ANSWER,
+	ENTRY_READ_ANSWER,
+	ENTRY_CHECK,
+	ENTRY_CHECK_ANSWER,
+};
 
 /* What an entry omits if the one before it in the message has the same. Zero at first. */
 struct entry_context {
@@ -44,5 +52,13 @@ static inline uint8_t entry_next(const struct entry_reader *in)
 
 /* Decode the next entry into the structure for its kind. Return: false if it is malformed. */
 bool entry_take(struct entry_reader *in, void *entry);
+
+/* What a key of a kv-check takes besides its bytes. */
+constexpr size_t CHECK_KEY_OVERHEAD = 2 + 16;
+
+/* Encode the keys of a kv-check at @mem, which has space for them. */
+struct bytes check_keys_put(const struct dht_check_key *keys, uint32_t n, uint8_t *mem);
+/* Return: their number; 0 if they are malformed. */
+uint32_t check_keys_take(struct bytes encoded, struct dht_check_key keys[DHT_CHECK_KEYS_MAX]);
 
 #endif

@@ -29,6 +29,22 @@ static void reads_serve(struct rpc *rpc, const struct replica_origin *from, stru
 		replica_read(rpc->dht, from, q, n);
 }
 
+static void check_serve(struct rpc *rpc, const struct replica_origin *from, struct entry_reader *in)
+{
+	struct dht_check_key keys[DHT_CHECK_KEYS_MAX];
+	uint8_t mem[RING_EPOCHS_LEN];
+	struct wire_kv_check_answer a;
+	struct ring_epochs epochs;
+	struct wire_kv_check q;
+
+	if (!entry_take(in, &q))
+		return;
+	a = (struct wire_kv_check_answer){ .op = q.op, .class = q.class };
+	a.holds = replica_confirm(rpc->dht, q.class, keys, check_keys_take(q.keys, keys), &epochs);
+	a.epochs = ring_epochs_put(&epochs, mem);
+	rpc_check_result(from, &a);
+}
+
 /* Return: false if the message is malformed. The entries before the error have been served. */
 static bool requests_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h)
 {
@@ -50,6 +66,8 @@ static bool requests_recv(struct rpc *rpc, const struct env_peer *from, const st
 			asks_serve(rpc, &origin, &in);
 		else if (entry_next(&in) == ENTRY_READ)
 			reads_serve(rpc, &origin, &in);
+		else if (entry_next(&in) == ENTRY_CHECK)
+			check_serve(rpc, &origin, &in);
 		else
 			break;
 	}
@@ -60,6 +78,7 @@ static bool requests_recv(struct rpc *rpc, const struct env_peer *from, const st
 
 static bool results_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h)
 {
+	struct wire_kv_check_answer check;
 	struct wire_dht_read_answer item;
 	struct entry_reader in = { 0 };
 	struct wire_txn_answer answer;
@@ -73,6 +92,8 @@ static bool results_recv(struct rpc *rpc, const struct env_peer *from, const str
 			rpc->client.txn(rpc->client.txns, from, &answer);
 		else if (entry_next(&in) == ENTRY_READ_ANSWER && entry_take(&in, &item))
 			rpc->client.read(rpc->dht, from, &item);
+		else if (entry_next(&in) == ENTRY_CHECK_ANSWER && entry_take(&in, &check))
+			rpc->client.check(rpc->dht, from, &check);
 		else
 			return false;
 	}

@@ -7,6 +7,7 @@
 #ifndef _XOS_KV_RPC_RPC_H
 #define _XOS_KV_RPC_RPC_H
 
+#include <common/wire/generated/kv.h>
 #include <kv/replica/replica.h>
 #include <kv/rpc/request.h>
 
@@ -32,6 +33,8 @@ struct rpc_client {
 	void (*txn)(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a);
 	void (*read)(struct dht *dht, const struct env_peer *from,
 		     const struct wire_dht_read_answer *a);
+	void (*check)(struct dht *dht, const struct env_peer *from,
+		      const struct wire_kv_check_answer *a);
 };
 
 size_t rpc_size(const struct txn_config *cfg);
@@ -48,6 +51,7 @@ int rpc_ask(struct rpc *rpc, const struct env_peer *to, const struct wire_txn_as
 	    enum rpc_when when);
 int rpc_read(struct rpc *rpc, const struct env_peer *to, const struct wire_dht_read *q,
 	     enum rpc_when when);
+int rpc_ask_check(struct rpc *rpc, const struct env_peer *to, const struct wire_kv_check *q);
 /* Send a scan or a write-back, after the entries that are queued for @to. */
 int rpc_send(struct rpc *rpc, const struct env_peer *to, const struct wire_msg *msg, const void *m);
 

@@ -129,6 +129,7 @@ void rpc_peer_answered(struct rpc *rpc, const struct env_peer *node, uint64_t se
 
 /* batch.c */
 extern const struct replica_sink rpc_batch_sink;
+void rpc_check_result(const struct replica_origin *to, const struct wire_kv_check_answer *a);
 size_t rpc_batches_size(const struct txn_config *cfg);
 void rpc_batches_init(struct rpc *rpc, struct arena *arena, const struct txn_config *cfg);
 /* Send the batches that have entries for one of the bits in @due. */

@@ -249,6 +249,8 @@ static struct sim *grid(uint32_t nodes, enum kind kind)
 	xassert(s);
 	plan_draw(1, nodes, &plan);
 	plan_calm(&plan);
+	/* With this one no machine begins as the previous release; see machine_boot(). */
+	plan.seed = 2;
 	plan.replicas = nodes < 3 ? nodes : 3;
 	plan.work = (struct plan_work){ .clients = 0, .keys = 1, .value_max = 8 };
 	plan.net = (struct plan_net){ .latency_us = 100,

@@ -15,8 +15,9 @@ recorded=$top/tools/testing/cost/recorded
 operations=500
 # One conflict adds a tenth to the messages of 500 operations, so these are counted in a longer run.
 message_operations=5000
+commands=8192
 
-plan 10
+plan 12
 
 [ -x "$prog" ] || bail "$prog is not built (make simulator)"
 command -v valgrind >/dev/null || bail "valgrind is not installed (scripts/setup)"
@@ -48,6 +49,18 @@ for operation in put get add; do
 	read -r _ instructions_then messages_then < <(grep "^$operation " "$recorded")
 	bounded "$instructions" "$instructions_then" "$operation: instructions"
 	bounded "$messages" "$messages_then" "$operation: messages"
+done
+
+# Their keys are written first, which is too slow under callgrind.
+pipelined() { # operation
+	valgrind --tool=callgrind --instr-atstart=no --callgrind-out-file=/dev/null --log-file="$XOS_TMP/$1.log" \
+		'--toggle-collect=xos_cost_measured*' "$prog" 3 "$1" $commands >/dev/null || return 1
+	echo $(($(sed -n 's/.*Collected : //p' "$XOS_TMP/$1.log") / commands))
+}
+for operation in pset pget; do
+	instructions=$(pipelined $operation) || bail "xos-cost $operation: $(cat "$XOS_TMP/$operation.log")"
+	[ -z "${RECORD:-}" ] || echo "$operation $instructions" >&3
+	bounded "$instructions" "$(sed -n "s/^$operation //p" "$recorded")" "$operation: instructions"
 done
 
 "$prog" 4 gap 2000 >"$XOS_TMP/gap" || bail "xos-cost gap failed"

@@ -12,6 +12,7 @@
 
 #include <frontends/redis/redis_priv.h>
 #include <kv/gc/gc.h>
+#include <kv/api/check.h>
 #include <kv/api/snapshot.h>
 #include <kv/api/watch.h>
 #include <kv/runner/forward/forward.h>
@@ -95,6 +96,16 @@ NEVER_CALLED(bool forward_list_add(struct buf *list, struct bytes element))
 NEVER_CALLED(bool forward_list_encode(struct buf *list, const struct wire_set *set,
 				      const void *element))
 NEVER_CALLED(int txn_list_next(struct bytes list, size_t *pos, struct bytes *elem))
+
+uint64_t dht_check_start(struct dht *dht, struct dht_check *check, const struct dht_check_key *keys,
+			 uint32_t n)
+{
+	return 0;
+}
+
+void dht_check_stop(struct dht_check *check)
+{
+}
 
 uint32_t dht_grouped(const struct dht *dht)
 {

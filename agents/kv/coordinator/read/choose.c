@@ -8,50 +8,41 @@
 /* The arc of a node that has been silent for this long may have a new owner. */
 #define SEEK_NS ENV_SEC
 
-struct candidate {
-	const struct dht_cached *cached;
-	struct dht_leg *leg;
-	uint64_t distance_ns;
-	uint64_t timeout_ns;
-};
-
-static struct candidate candidate_of(struct dht_task *task, uint32_t class, uint64_t now)
+static struct dht_candidate candidate_of(struct dht *dht, struct bytes key, uint8_t class,
+					 uint64_t now)
 {
-	struct dht *dht = task->dht;
-	struct candidate c = { .cached = dht_cache_find(dht, (uint8_t) class, task->key),
-			       .leg = &task->leg[class],
-			       .distance_ns = dht->cfg.op_ns };
+	struct dht_candidate c = { .cached = dht_cache_find(dht, class, key),
+				   .class = class,
+				   .distance_ns = dht->cfg.op_ns };
 	struct rpc_estimate e;
 
 	if (!c.cached)
 		return c;
 	e = rpc_estimate(dht->rpc, &c.cached->owner, RPC_READS, now);
 	if (e.silent_ns >= SEEK_NS)
-		dht_cache_seek(dht, (uint8_t) class, task->key);
+		dht_cache_seek(dht, class, key);
 	c.distance_ns = e.silent_ns ? dht->cfg.ask_ns : e.distance_ns;
 	c.timeout_ns = e.timeout_ns;
 	return c;
 }
 
-/*
- * Sort the replicas by distance, and stop once a majority is near. Among equals a node prefers its own class
- * and those after it, which spreads the load and keeps its destinations few. Return: how many are in @c.
- */
-static uint32_t candidates_sort(struct dht_task *task, uint32_t quorum, uint64_t now,
-				struct candidate *c)
+/* Among equals a node prefers its own class and those after it, which spreads the load and keeps its destinations few. */
+uint32_t dht_candidates_sort(struct dht *dht, struct bytes key, uint32_t replicas, uint32_t quorum,
+			     struct dht_candidate *c)
 {
-	const struct ring_arc *arc = ring_arc(task->dht->ring);
-	uint32_t class = arc ? arc->class : task->dht->link->self.id.b[0] % task->replicas, n = 0;
+	const struct ring_arc *arc = ring_arc(dht->ring);
+	uint32_t class = arc ? arc->class : dht->link->self.id.b[0] % replicas, n = 0;
+	uint64_t now = env_now(dht->env);
 
-	for (uint32_t near = 0; n < task->replicas && near < quorum; n++) {
-		struct candidate next = candidate_of(task, class, now);
+	for (uint32_t near = 0; n < replicas && near < quorum; n++) {
+		struct dht_candidate next = candidate_of(dht, key, (uint8_t)class, now);
 		uint32_t at = n;
 
 		for (; at && c[at - 1].distance_ns >= next.distance_ns + RPC_NEAR_NS; at--)
 			c[at] = c[at - 1];
 		c[at] = next;
 		near += next.distance_ns < RPC_NEAR_NS;
-		class = class + 1 < task->replicas ? class + 1 : 0;
+		class = class + 1 < replicas ? class + 1 : 0;
 	}
 	return n;
 }
@@ -68,20 +59,22 @@ void dht_read_ask(struct dht_task *task, bool all)
 {
 	uint64_t now = env_now(task->dht->env), timeout_ns = 0;
 	uint32_t quorum = dht_task_quorum(task), asked = 0;
-	struct candidate c[RING_CLASSES_MAX];
-	uint32_t n = candidates_sort(task, quorum, now, c);
+	struct dht_candidate c[RING_CLASSES_MAX];
+	uint32_t n = dht_candidates_sort(task->dht, task->key, task->replicas, quorum, c);
 
 	xassert(quorum && quorum <= n);
 	/* An unknown owner is searched for, as it may be nearer. A slow one may sort after it. */
 	for (uint32_t i = 0; i < n; i++)
 		all |= !c[i].cached;
 	task->turn_us = turn_us(task, c[quorum - 1].distance_ns);
-	c->leg->fetch |= !task->op->known;
+	task->leg[c->class].fetch |= !task->op->known;
 	for (uint32_t i = 0; !all && i < quorum; i++) {
-		c[i].leg->version_only = c[i].distance_ns < RPC_NEAR_NS;
-		dht_rpc_start_at(&c[i].leg->rpc, task->key, c[i].cached);
+		struct dht_leg *leg = &task->leg[c[i].class];
+
+		leg->version_only = c[i].distance_ns < RPC_NEAR_NS;
+		dht_rpc_start_at(&leg->rpc, task->key, c[i].cached);
 		timeout_ns = max_u64(timeout_ns, c[i].timeout_ns);
-		asked |= 1u << c[i].leg->rpc.class;
+		asked |= 1u << c[i].class;
 	}
 	for (struct dht_leg *leg = task->leg; leg < task->leg + task->replicas; leg++) {
 		if (all) {

@@ -9,7 +9,7 @@ size_t dht_arena_size(const struct dht_config *cfg)
 {
 	xassert(cfg->ops_max && cfg->ranges_max && cfg->writes_max && cfg->cache_max);
 	return sizeof(struct dht) + sizeof(struct dht_reads) + guards_size(cfg) +
-	       change_streams_size(cfg) + dht_slots_size(cfg) +
+	       change_streams_size(cfg) + dht_slots_size(cfg) + dht_checks_size() +
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) + dht_cache_size(cfg) +
 	       replica_items_size(cfg) + heap_arena_size(cfg->heap_bytes) + 256;
 }
@@ -27,6 +27,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	dht->cfg = *cfg;
 	dht->reads = arena_alloc(arena, sizeof(*dht->reads));
 	dht_slots_init(dht, arena);
+	dht_checks_init(dht, arena);
 	/* Numbers of questions of an earlier life are not met again. */
 	dht->reads->gen = env_random(env) >> 20;
 	pool_init(&dht->reads->ranges, arena, sizeof(struct dht_range), cfg->ranges_max + 1);

@@ -260,6 +260,7 @@ struct dht_task {
  * @gen: counts their phases
  * @ranges: struct dht_range
  * @latency: of reads of single keys
+ * @checks: see check.c
  */
 struct dht_reads {
 	struct dht_slot_set slots[DHT_SLOT_KINDS];
@@ -271,6 +272,7 @@ struct dht_reads {
 	uint64_t gen;
 	struct pool ranges;
 	struct histogram latency;
+	struct dht_checks *checks;
 };
 
 static inline size_t dht_task_size(uint32_t replicas)
@@ -332,7 +334,23 @@ void dht_leg_read_answer(struct dht *dht, const struct env_peer *from,
 			 const struct wire_dht_read_answer *a);
 bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
-/* choose.c */
+/* check.c */
+size_t dht_checks_size(void);
+void dht_checks_init(struct dht *dht, struct arena *arena);
+void dht_check_answer(struct dht *dht, const struct env_peer *from,
+		      const struct wire_kv_check_answer *a);
+
+/* choose.c; a replica that a read may ask. @cached is NULL if its owner is unknown. */
+struct dht_candidate {
+	const struct dht_cached *cached;
+	uint8_t class;
+	uint64_t distance_ns;
+	uint64_t timeout_ns;
+};
+
+/* Sort the @replicas of @key by distance, and stop once @quorum are near. Return: how many are in @c. */
+uint32_t dht_candidates_sort(struct dht *dht, struct bytes key, uint32_t replicas, uint32_t quorum,
+			     struct dht_candidate *c);
 /* Send the requests of a read to the nearest majority, or to @all replicas. */
 void dht_read_ask(struct dht_task *task, bool all);
 /* The first choice does not suffice: ask the other replicas too. */

@@ -66,7 +66,10 @@ static const struct wire_dht_read_answer item = {
 	.record = { .value = TEXT("value"), .has_value = true }, .has_record = true
 };
 
-static const void *const samples[] = { NULL, &ask, &get, &answer, &item };
+static const struct wire_kv_check check = { .op = 1, .keys = TEXT("keys") };
+static const struct wire_kv_check_answer check_answer = { .holds = 5, .epochs = TEXT("12345678") };
+
+static const void *const samples[] = { NULL, &ask, &get, &answer, &item, &check, &check_answer };
 
 static struct bytes as_message(struct wire_txn_ask q, struct buf out)
 {
@@ -133,7 +136,7 @@ static bool decodes(const uint8_t *data, size_t len)
 
 static void test_malformed_entries_are_refused(void **state)
 {
-	for (enum entry_kind kind = ENTRY_ASK; kind <= ENTRY_READ_ANSWER; kind++) {
+	for (enum entry_kind kind = ENTRY_ASK; kind <= ENTRY_CHECK_ANSWER; kind++) {
 		uint8_t mem[1024];
 		struct buf out = buf_of(mem, entry_len(kind, samples[kind]));
 

@@ -24,7 +24,7 @@ static const char *const names[] = {
 	"dht_ungrouped_reads", "copy_items_matched", "copy_ranges_fetched",
 	"copy_rewinds",	       "gc_removed_fenced",  "forward_served",
 	"sim_minority_dead",   "ring_resumed",	     "pubsub_trimmed",
-	"pubsub_full",	       "pubsub_pinned",
+	"pubsub_full",	       "pubsub_pinned",	     "dht_checked",
 };
 
 _Static_assert(PATHS <= PATHS_MAX, "struct sim_stats has a counter for each path");
