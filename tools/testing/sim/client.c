@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <kv/api/watch.h>
 
 #include "chance.h"
 #include "checkers/check.h"
@@ -135,6 +136,55 @@ static void op_done(struct dht_op *op)
 	client_finish(c, outcome_of(status), status);
 }
 
+static void client_reread(void *ctx, uint64_t calls)
+{
+	struct client *c = ctx;
+
+	if (!c->busy || calls != c->calls ||
+	    !machine_ready(c->sim, c->machine->index, client_reread, c, calls))
+		return;
+	c->op = (struct dht_op){ .kind = DHT_GET, .key = c->op.key };
+	client_submit(c);
+}
+
+static void check_done(struct dht_check *check)
+{
+	struct client *c = check->ctx;
+
+	if (check->holds & 1)
+		op_done(&c->op);
+	else
+		sim_after(c->sim, 1, client_reread, c, c->calls);
+}
+
+/* Read as a Redis pipeline does, beside another key whose version is wrong. Return: false if that cannot be done. */
+static bool client_guess(struct client *c, struct bytes other)
+{
+	struct dht *dht = node_dht(c->machine->node);
+	struct dht_item item;
+	uint64_t asked = 0;
+
+	machine_enter(c->machine);
+	c->op.status = dht_peek(dht, c->op.key, 0, &item);
+	if (c->op.status != -EAGAIN) {
+		const struct dht_check_key own = { c->op.key, item.version };
+		const struct dht_check_key keys[] = { own, { other, { 1, 1 } }, own };
+
+		if (item.value.len)
+			memcpy(c->value, item.value.data, item.value.len);
+		c->op.value = bytes_of(c->value, item.value.len);
+		c->op.version = item.version;
+		c->op.ctx = c;
+		c->check = (struct dht_check){ .done = check_done, .ctx = c };
+		asked = dht_check_start(dht, &c->check, keys, 3);
+		xassert(!(asked & 2));
+	}
+	machine_leave(c->machine);
+	if (!asked)
+		c->op = (struct dht_op){ .kind = DHT_GET, .key = c->op.key };
+	return asked || !c->busy;
+}
+
 static void client_patience(void *ctx, uint64_t calls)
 {
 	struct client *c = ctx;
@@ -146,6 +196,7 @@ static void client_patience(void *ctx, uint64_t calls)
 	if (c->sim->plan.steady)
 		return;
 	machine_enter(c->machine);
+	dht_check_stop(&c->check);
 	node_op_cancel(c->machine->node, &c->op);
 	machine_leave(c->machine);
 	if (c->busy)
@@ -163,6 +214,7 @@ void client_call(struct client *c, const struct history_op *what)
 	c->busy = true;
 	c->read = HISTORY_ABSENT;
 	c->item_count = 0;
+	c->check.state = NULL;
 	op.client = c->index;
 	c->call = history_invoke(h, &op);
 	sim_fold(c->sim, (uint64_t)op.kind << 32 | (uint64_t)op.machine << 16 | op.key);
@@ -179,7 +231,9 @@ void client_call(struct client *c, const struct history_op *what)
 	c->op = (struct dht_op){ .kind = kinds[op.kind], .key = history_key(h, op.key) };
 	if (op.kind == HISTORY_PUT)
 		c->op.value = history_value_make(h, op.key, h->ops[c->call].value, c->value);
-	client_submit(c);
+	if (op.kind != HISTORY_GET || !c->looping || c->calls % 3 ||
+	    !client_guess(c, history_key(h, (op.key + 1) % h->key_count)))
+		client_submit(c);
 }
 
 static bool pick_machine(struct client *c, uint32_t *out)

@@ -7,7 +7,7 @@
 #ifndef _XOS_SIM_CLIENT_H
 #define _XOS_SIM_CLIENT_H
 
-#include <kv/api/dht.h>
+#include <kv/api/check.h>
 
 #include "sim.h"
 
@@ -21,6 +21,7 @@
  * @rng: its choices
  * @machine: whom it asks
  * @op: the operation at the node
+ * @check: confirms what a read has found at the node's own replica, which is in @op
  * @call: its number in the history
  * @calls: counts operations; timers of older ones are void
  * @busy: an operation is under way
@@ -40,6 +41,7 @@ struct client {
 	struct rng rng;
 	struct machine *machine;
 	struct dht_op op;
+	struct dht_check check;
 	size_t call;
 	uint64_t calls;
 	bool busy;

@@ -462,7 +462,7 @@ static void kill_jobs(void)
 static void run_until_job(void)
 {
 	for (uint32_t before = jobs_n, i = 0; jobs_n == before; i++, run_nodes(1))
-		assert_true(i < 100);
+		assert_true(i < 100 + OPERATION_PAUSE_NS / TICK_NS);
 }
 
 static void run_until_deleted(void)

@@ -60,6 +60,11 @@ void dht_checks_init(struct dht *dht, struct arena *arena)
 	dht->reads->checks = all;
 }
 
+uint32_t dht_checks_used(const struct dht *dht)
+{
+	return CHECKS_MAX - dht->reads->checks->free_n;
+}
+
 static void task_put(struct check_task *t, bool returns)
 {
 	struct dht_checks *all = t->dht->reads->checks;
@@ -198,7 +203,7 @@ uint64_t dht_check_start(struct dht *dht, struct dht_check *check, const struct 
 	xassert(check->done && n <= DHT_CHECK_KEYS_MAX);
 	if (n < DHT_CHECK_KEYS_MIN || !feature_level_reached(dht->env, FEATURE_LEVEL_0_5))
 		return 0;
-	dht->count.checks_full += !all->free_n;
+	dht->count.checks_full += dht_checks_used(dht) == CHECKS_MAX;
 	quorum = all->free_n ? majority_find(dht, keys->key, c) : 0;
 	if (!quorum)
 		return 0;

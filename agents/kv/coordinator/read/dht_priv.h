@@ -337,6 +337,7 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 /* check.c */
 size_t dht_checks_size(void);
 void dht_checks_init(struct dht *dht, struct arena *arena);
+uint32_t dht_checks_used(const struct dht *dht);
 void dht_check_answer(struct dht *dht, const struct env_peer *from,
 		      const struct wire_kv_check_answer *a);
 

@@ -56,7 +56,7 @@ static inline void read_check_slots(struct dht_slot_set *set)
 static inline void reads_check(const struct dht *dht)
 {
 	struct dht_reads *all = dht->reads;
-	uint32_t used = 0, ranges = 0, routes = 0, in_wave = 0;
+	uint32_t used = 0, ranges = 0, routes = 0, in_wave = dht_checks_used(dht);
 
 	for (struct dht_slot_set *set = all->slots; set < all->slots + DHT_SLOT_KINDS; set++) {
 		read_check_slots(set);
