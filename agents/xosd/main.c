@@ -264,6 +264,12 @@ static int setup_io_threads(struct xosd *x)
 	return 0;
 }
 
+static bool is_for_service(uint16_t type)
+{
+	return lookup_service_takes(type) || select_takes(type) || directory_takes(type) ||
+	       type == WIRE_HEALTH_PADDING;
+}
+
 static void recv_message(void *ctx, const struct env_peer *from, enum env_channel channel,
 			 struct bytes msg)
 {
@@ -272,9 +278,10 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 
 	/* Who gets it checks it. */
 	h.type = msg.len < WIRE_HEADER_LEN ? 0 : be16_load(msg.data + WIRE_OFF_TYPE);
-	if (!x->membership.running)
-		node_recv(x->node, from, channel, msg);
-	else if (lookup_service_takes(h.type))
+	/* After a restart, peers send these before their receivers exist, and repeat them. */
+	if (!x->membership.running && is_for_service(h.type))
+		return;
+	if (lookup_service_takes(h.type))
 		lookup_service_recv(&x->lookup, from, msg);
 	else if (select_takes(h.type))
 		select_recv(x->select, from, msg);

@@ -134,6 +134,13 @@ static void request_recv(struct redis *r, struct ring_link *link, const struct e
 	free(result.text.data);
 }
 
+/* A node without Redis clients ignores these. */
+static bool needs_engine(uint16_t type)
+{
+	return type >> 8 == WIRE_REDIS_LOAD >> 8 || type >> 8 == WIRE_CACHE_POLL >> 8 ||
+	       type == WIRE_CHANGES_FLUSH;
+}
+
 bool redis_recv(struct redis *r, struct ring_link *link, const struct env_peer *from,
 		const struct wire_header *h)
 {
@@ -151,7 +158,7 @@ bool redis_recv(struct redis *r, struct ring_link *link, const struct env_peer *
 	else if (r && h->type == WIRE_REDIS_LOAD && !wire_redis_load_body_decode(h, &load))
 		throttle_recv(r, from, &load);
 	else
-		return r && cache_recv(r, from, h);
+		return r ? cache_recv(r, from, h) : needs_engine(h->type);
 	return true;
 }
 
