@@ -55,6 +55,15 @@ static inline void redis_check_client(const struct redis_client *c)
 	redis_check_order(c);
 }
 
+static inline uint32_t redis_work_checks(const struct work *w)
+{
+	uint32_t n = 0;
+
+	for (const struct cds_hlist_node *node = w->reads.checks.next; node; node = node->next)
+		n++;
+	return n;
+}
+
 /* A transaction has reads or a commit only in the states that wait for them. Return: its range reads. */
 static inline uint32_t redis_check_work(const struct work *w)
 {
@@ -65,7 +74,8 @@ static inline uint32_t redis_check_work(const struct work *w)
 		items += w->item[i]->reading;
 	cds_list_for_each_entry(s, &w->set.spans, node)
 		ranges += s->reading;
-	xassert(items + ranges == w->reads.pending && w->reads.pending <= WORK_WINDOW);
+	xassert(items + ranges + redis_work_checks(w) == w->reads.pending &&
+		w->reads.pending <= WORK_WINDOW);
 	xassert(!w->reads.pending || w->state == WORK_READING || w->state == WORK_VALIDATING);
 	xassert(!w->commit.txn || w->state == WORK_COMMITTING);
 	for (uint32_t i = 0; i < w->batch.cmds_all; i++) {
@@ -93,7 +103,7 @@ static inline void redis_check(struct redis *r)
 	xassert(held == r->held && multi_bytes == r->multi_bytes);
 	cds_list_for_each_entry(w, &r->works, node) {
 		ranges += redis_check_work(w);
-		reads += w->reads.pending;
+		reads += w->reads.pending - redis_work_checks(w);
 		sliced += w->slices != NULL;
 	}
 	xassert(redis_list_length(&r->works) == r->works_n && sliced == r->sliced_n);

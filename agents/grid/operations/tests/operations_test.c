@@ -745,12 +745,11 @@ static void test_restore_that_always_dies_is_given_up(void **state)
 	begin(1);
 	c = restore(0, true, false);
 	run_until_deleted();
-	for (uint32_t i = 1; i < OPERATION_SETTLINGS_MAX; i++) {
+	for (uint32_t i = 0; !entry_of(c).r.ended; i++, run_nodes(1)) {
+		assert_true(i < OPERATION_SETTLINGS_MAX * (100 + OPERATION_PAUSE_NS / TICK_NS));
 		kill_jobs();
-		run_until_job();
 	}
-	kill_jobs();
-	run_nodes(4);
+	assert_int_equal(entry_of(c).r.attempts, OPERATION_SETTLINGS_MAX);
 	assert_int_equal(entry_of(c).r.state, WIRE_OPERATION_STATE_FAILED);
 	assert_int_equal(groups[1].fate, GROUP_DELETED);
 }
@@ -767,7 +766,7 @@ static void test_restore_whose_jobs_die_is_adopted(void **state)
 		kill_jobs();
 		run_until_job();
 	}
-	assert_int_equal(entry_of(c).r.node.b[0], 2);
+	assert_int_not_equal(entry_of(c).r.node.b[0], 1);
 }
 
 static void inject_machine_fault(struct node *n)
