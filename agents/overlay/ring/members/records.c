@@ -225,7 +225,8 @@ void members_records_reset(struct ring *ring)
 
 	s->records.n = 0;
 	s->records.dirty = true;
-	for (uint32_t i = 0; s->table.grid == ring->hard.grid && i < s->table.n; i++)
+	member_table_bind(ring, ring->hard.grid);
+	for (uint32_t i = 0; i < s->table.n; i++)
 		member_record_follow(ring, NULL, s->table.by_rank[i]);
 }
 
