@@ -157,7 +157,7 @@ check_options app "the stored program"
 adopted() { ctl new 0 -j history | jq -en 'input | [.[] | select(.person == "") | .changes[] | select(.action == "added") | .name] |
 	map(select(. == "app" or . == "sum")) | sort == ["app", "sum"]'; }
 run_ok "both get their entries, once" eventually adopted
-ctl new 0 export | grep -Ev 'nosync|shared-|volatile-files|local-ports|source:' >old.yaml
+ctl new 0 export | grep -Ev 'nosync|shared-|volatile-files|local-ports|source:|listen:' >old.yaml
 is "$(ctl new 0 apply old.yaml 2>&1)" "No changes." "a grid file from before these options keeps them"
 must "the first program gets a host name" eventually vnode new 0 restart app hostname app
 must "and writes beside its directory" eventually inside 901 'echo 1 >../new && mv ../new ../log'

@@ -165,6 +165,17 @@ static void keep_options(struct definition *d, const struct definition *old, con
 		s->migrated &= ~MIGRATED_LOCAL_PORTS;
 	if (doc_find(t, "shared-parents"))
 		s->migrated &= ~MIGRATED_SHARED_PARENTS;
+	if (doc_find(t, "listen"))
+		s->migrated &= ~MIGRATED_LISTEN;
+	if (doc_find(t, "source"))
+		s->migrated &= ~MIGRATED_SOURCE;
+	if (s->migrated & MIGRATED_LISTEN) {
+		s->port = old->spec.port;
+		s->more_ports = old->spec.more_ports;
+		s->listen = old->spec.listen;
+	}
+	if (s->migrated & MIGRATED_SOURCE)
+		s->source = old->spec.source;
 	s->nosync = s->migrated & MIGRATED_NOSYNC;
 	s->shared_tmp = s->migrated & MIGRATED_SHARED_TMP;
 	s->volatile_files = s->migrated & MIGRATED_VOLATILE_FILES;

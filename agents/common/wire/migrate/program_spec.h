@@ -15,6 +15,8 @@ enum spec_migrated {
 	MIGRATED_VOLATILE_FILES = 4,
 	MIGRATED_LOCAL_PORTS = 8,
 	MIGRATED_SHARED_PARENTS = 16,
+	MIGRATED_LISTEN = 32,
+	MIGRATED_SOURCE = 64,
 };
 
 /* The bits of enum spec_migrated whose options @s has. */
@@ -23,7 +25,9 @@ static inline uint32_t spec_migrated_options(const struct wire_prog_spec *s)
 	return s->nosync * MIGRATED_NOSYNC | s->shared_tmp * MIGRATED_SHARED_TMP |
 	       s->volatile_files * MIGRATED_VOLATILE_FILES |
 	       bytes_eq(s->local_ports, bytes_str(SPEC_ALL_LOCAL_PORTS)) * MIGRATED_LOCAL_PORTS |
-	       s->shared_parents * MIGRATED_SHARED_PARENTS;
+	       s->shared_parents * MIGRATED_SHARED_PARENTS |
+	       (s->listen || s->more_ports.n) * MIGRATED_LISTEN |
+	       (s->source == WIRE_PROG_SOURCE_LOCAL) * MIGRATED_SOURCE;
 }
 
 /* Up to release 0.4.0, only "http" had the barrier, and only an image was isolated from the machine. */
