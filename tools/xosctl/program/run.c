@@ -608,6 +608,21 @@ int program_change(struct remote *r, struct definition *d)
 	return program_await(r, config.version + 1) ?: EXIT_REFUSED;
 }
 
+int program_await_return(struct remote *r)
+{
+	struct definition d = { .size = 0 };
+	struct wire_prog_spec spec;
+	int status = program_await(r, 1);
+
+	if (status != EXIT_REFUSED || wire_prog_spec_decode(r->status.spec, &spec) ||
+	    !spec.has_fallback || spec.fallback.len || current_definition(r, &d))
+		return status;
+	d.spec.stopped = true;
+	if (program_change(r, &d) == EXIT_OK)
+		fputs("xosctl: it is stopped, and keeps its data\n", stderr);
+	return status;
+}
+
 static int try_program_restart(struct args *args)
 {
 	struct definition d = { .size = 0 };

@@ -540,7 +540,7 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	struct wire_deploy_place place;
 	int status = take_placement(r, &place);
 	struct bytes name = r->name;
-	bool differs = false, final;
+	bool differs = false, final, loaded;
 	FILE *f = r->file;
 
 	if (status != EXIT_OK)
@@ -573,10 +573,11 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	if (status != EXIT_OK)
 		return status;
 	final = !m.backed.entries && !r->kept;
-	status = replace_record(r, made.group, final)	?:
-			 send_chunks(f, &m, made.group) ?:
-							  vnode_require_start(name);
-	if (status != EXIT_OK)
+	status = replace_record(r, made.group, final) ?: send_chunks(f, &m, made.group);
+	loaded = status == EXIT_OK;
+	status = status ?: vnode_require_start(name);
+	/* One that is only slow may serve at any moment. Without its log or definition it must not stay. */
+	if (status != EXIT_OK && (!loaded || status == EXIT_REFUSED || (!final && !r->present)))
 		vnode_discard(name, true, made.group);
 	else if (r->replacement)
 		r->replacement->served = true;
