@@ -58,6 +58,8 @@ matches "$? $(cat run.out)" '^143 .*the grid deletes the program if' "an interru
 touch go
 is_deleted() { vnode deleted | grep ^deaf && ! ctl 0 export | grep deaf && ctl 0 history last 1 | grep '^- program deaf'; }
 holds "the grid deletes the program that does not start, and its entry" wait_until 120 is_deleted
+run_fail_with 'it is stopped' "it stays once it is undeleted" vnode undelete deaf
+vnode delete deaf
 for name in app sum; do vnode delete $name; done
 run_fail_with 'where: .*expected' "a restore reports a malformed query" vnode restore sum sum.backup where 'machine =='
 run_fail_with 'too few machines' "a restore under a free name checks its query too" \

@@ -147,6 +147,8 @@ int program_check_secrets(const struct desired_state *s, const struct definition
 int program_await_new(struct remote *r, bool keep);
 /* Wait until @version serves, or has stopped if it is to. EXIT_REFUSED: it has failed. */
 int program_await(struct remote *r, uint64_t version);
+/* Wait for an undeleted program. One that has never started is stopped, or its primary would delete it again. */
+int program_await_return(struct remote *r);
 
 /* vnode/delete.c: delete the program if it still has the group and the version that @r has seen. */
 int program_discard(const struct remote *r);

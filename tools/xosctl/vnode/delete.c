@@ -223,7 +223,7 @@ int vnode_await_return(struct bytes name)
 	status = vnode_describe(name, &info);
 	print_mute(true);
 	if (status == EXIT_OK)
-		status = vnode_file_is_program(info.m.file) ? program_await(&r, 1) :
+		status = vnode_file_is_program(info.m.file) ? program_await_return(&r) :
 							      vnode_await_start(name);
 	print_mute(false);
 	failure_options.context = context;
