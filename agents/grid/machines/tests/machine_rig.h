@@ -362,6 +362,11 @@ static inline void rig_save(struct grid_host *h)
 	env_timer_set(h->env, &((struct rig_agent *)h)->saver, 10 * ENV_MS);
 }
 
+/* An agent of the rig starts without a level. */
+static inline void rig_save_level(struct grid_host *h)
+{
+}
+
 static inline struct host_status rig_status(struct grid_host *h)
 {
 	return (struct host_status){ .disk_free = 1 << 30, .disk_size = 1 << 30 };
@@ -376,7 +381,7 @@ static inline void agent_boot(struct machine *m, int which)
 	static const struct grid_host_ops ops = { .ask_begin = rig_ask_begin,
 						  .ask_end = rig_ask_end,
 						  .save = rig_save,
-						  .save_level = rig_save,
+						  .save_level = rig_save_level,
 						  .status = rig_status,
 						  .settings = rig_settings };
 	const struct xos_addr addr = agent_addr(m->index, which);
