@@ -240,6 +240,29 @@ static void test_restart_keeps_the_hold(void **state)
 	}
 }
 
+/* The only seed of the new node has just restarted. */
+static void seed_is_one(struct node_config *cfg, uint32_t i)
+{
+	cfg->seeds[0] = addr_of(1);
+	cfg->seeds_n = i != 1;
+}
+
+static void test_new_node_keeps_the_hold(void **state)
+{
+	struct grid *g = grid_of(3, 3);
+
+	clocks_set(g, 2 * HOUR_S);
+	clock_set(g, 3, 2 * HOUR_S);
+	crash(g, 1, 0);
+	g->configure = seed_is_one;
+	boot(g, 3);
+	boot(g, 1);
+	run(g, 2 * NOTICE_NS);
+	for (uint32_t i = 0; i < 4; i++)
+		assert_int_equal(error_s(g, i), 0);
+	grid_free(g);
+}
+
 static void clients_from_one(struct node_config *cfg, uint32_t i)
 {
 	cfg->client = i > 0;
@@ -317,6 +340,7 @@ int main(void)
 		cmocka_unit_test(test_all_clocks_step),
 		cmocka_unit_test(test_jump_ahead_is_held),
 		cmocka_unit_test(test_restart_keeps_the_hold),
+		cmocka_unit_test(test_new_node_keeps_the_hold),
 		cmocka_unit_test(test_clients_have_no_vote),
 		cmocka_unit_test(test_client_takes_corrected_time),
 		cmocka_unit_test(test_one_vote_a_machine),

@@ -108,6 +108,20 @@ static bool has_decided(const struct ring_clock_vote *v)
 	       distance(v->correction_us, 0) > RING_CLOCK_AGREE_US;
 }
 
+/* Nodes that start during a jump must not confirm each other: the whole grid would follow them. */
+static bool stays_open(struct ring_clock *c, const struct ring_clock_vote *peers, uint32_t n)
+{
+	if (c->state == RING_CLOCK_UNCHECKED && n)
+		c->open_us = now_us(c) + RING_CLOCK_OPEN_US;
+	for (uint32_t i = 0; i < n; i++) {
+		if (has_decided(&peers[i]))
+			c->open_us = 0;
+	}
+	if (now_us(c) >= c->open_us)
+		c->open_us = 0;
+	return c->open_us;
+}
+
 /*
  * A wrong time server moves all clocks. Following them would expire keys early, and leave versions
  * from the future. @base_us is the previous reference, or the new one after a start; the node then
@@ -137,7 +151,8 @@ void ring_clock_decide(struct ring_clock *c, const struct ring_clock_vote *peers
 	const struct ring_clock_vote own = { .base_us = c->own_us, .rank = ring_clock_rank(c) };
 	/* Hysteresis: a clock at the limit does not change its state with every sample. */
 	int64_t within = RING_CLOCK_AGREE_US / (c->state > RING_CLOCK_OK ? 2 : 1);
-	bool started = c->state == RING_CLOCK_UNCHECKED;
+	bool started = c->state == RING_CLOCK_UNCHECKED || c->open_us;
+	bool open = stays_open(c, peers, n);
 	struct ring_clock_vote all[RING_CLOCK_VOTES];
 	const struct ring_clock_vote *reference;
 	int64_t before_us = c->reference_us;
@@ -152,7 +167,7 @@ void ring_clock_decide(struct ring_clock *c, const struct ring_clock_vote *peers
 	reference = reference_of(all, n, RING_CLOCK_AGREE_US);
 	if (majority || agree(&own, reference, within) || MUTANT(clock_majority_ignored)) {
 		c->state = RING_CLOCK_OK;
-		c->confirmed |= majority;
+		c->confirmed |= majority && !open;
 		c->reference_us = own.base_us;
 	} else {
 		c->state = agree(&own, reference, RING_CLOCK_WRONG_US) ? RING_CLOCK_SKEWED :

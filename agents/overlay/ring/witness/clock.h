@@ -16,6 +16,8 @@
 #define RING_CLOCK_WRONG_US (300 * 1000000LL)
 /* After the reference has jumped ahead by more than that, the previous time runs on for this long. */
 #define RING_CLOCK_HOLD_US  (300 * 1000000LL)
+/* A first decision that rests only on other starting nodes stays open to revision for this long. */
+#define RING_CLOCK_OPEN_US  1000000LL
 /* Samples in one decision, the node's own included. */
 #define RING_CLOCK_VOTES    16
 
@@ -58,6 +60,7 @@ struct ring_clock_vote {
  * @own_us: base of the wall clock at the last poll
  * @reference_us: base of the reference clock at the last decision
  * @held_us: monotonic time since which @reference_us has ignored a jump ahead; 0 if it does not
+ * @open_us: monotonic time until which the first decision may be revised; 0 once it is final
  * @latest_us: time at the last decision, also one before the start; 0 for none
  */
 struct ring_clock {
@@ -67,6 +70,7 @@ struct ring_clock {
 	int64_t own_us;
 	int64_t reference_us;
 	int64_t held_us;
+	int64_t open_us;
 	uint64_t latest_us;
 };
 

@@ -14,7 +14,7 @@ void witness_clock_poll(struct witness *w)
 	if (!step_us)
 		return;
 	w->count.clock_steps++;
-	w->stepped_ns = env_now(w->env);
+	w->stepped_ns = w->last_step_ns = env_now(w->env);
 	env_log(w->env, ENV_WARN, ENV_SUB_OVERLAY, "the wall clock was set %s by %lld s",
 		step_us > 0 ? "forward" : "back",
 		(long long)(((step_us > 0 ? step_us : -step_us) + 500000) / 1000000));
@@ -28,7 +28,7 @@ static bool is_recent(const struct witness *w, uint64_t at_ns)
 /* Samples from before a step do not count: the peers' clocks may have been stepped, too. */
 static bool has_sample(const struct witness *w, const struct witness_peer *p)
 {
-	return p->place.addr.port && is_recent(w, p->sample_ns) && p->sample_ns >= w->stepped_ns;
+	return p->place.addr.port && is_recent(w, p->sample_ns) && p->sample_ns >= w->last_step_ns;
 }
 
 static bool same_clock(const struct witness_peer *p, const struct witness_place *other,

@@ -111,6 +111,8 @@ struct witness {
 	struct ring_clock clock;
 	/* Last step of the wall clock, or the start, until the clock has been judged; else 0. */
 	uint64_t stepped_ns;
+	/* The last step, also once it has been judged. */
+	uint64_t last_step_ns;
 
 	uint32_t records_n;
 	struct witness_record record[WITNESS_RECORDS];
