@@ -206,11 +206,18 @@ static void test_transfers_are_serialisable(void **state)
 	assert_true(audits > 20 && acked > 60);
 }
 
+static bool lose_checks(const struct letter *l)
+{
+	return l->kind == ENTRY_CHECK;
+}
+
 /* Far more reads than the node has slots for: all are answered, and none overtakes for long. */
 static void test_overload(void **state)
 {
 	struct conn *c[40];
 
+	/* The reads take slots only once their checks have failed. */
+	net.g.lost = lose_checks;
 	for (int i = 0; i < 40; i++) {
 		c[i] = conn_to(0);
 		for (int k = 0; k < 16; k++)
