@@ -5,6 +5,7 @@
  * a u32, any other string as a u16. A new field needs a new header flag, because a reader cannot skip it.
  */
 #include <kv/rpc/entry.h>
+#include <kv/rpc/rpc.h>
 
 #include <common/base/mutant.h>
 #include <kv/rpc/fields.h>

@@ -53,12 +53,7 @@ static inline uint8_t entry_next(const struct entry_reader *in)
 /* Decode the next entry into the structure for its kind. Return: false if it is malformed. */
 bool entry_take(struct entry_reader *in, void *entry);
 
-/* What a key of a kv-check takes besides its bytes. */
-constexpr size_t CHECK_KEY_OVERHEAD = 2 + 16;
-
-/* Encode the keys of a kv-check at @mem, which has space for them. */
-struct bytes check_keys_put(const struct dht_check_key *keys, uint32_t n, uint8_t *mem);
-/* Return: their number; 0 if they are malformed. */
+/* Decode the keys of a kv-check. Return: their number; 0 if they are malformed. */
 uint32_t check_keys_take(struct bytes encoded, struct dht_check_key keys[DHT_CHECK_KEYS_MAX]);
 
 #endif

@@ -8,6 +8,7 @@
 #define _XOS_KV_RPC_RPC_H
 
 #include <common/wire/generated/kv.h>
+#include <kv/api/check.h>
 #include <kv/replica/replica.h>
 #include <kv/rpc/request.h>
 
@@ -54,6 +55,12 @@ int rpc_read(struct rpc *rpc, const struct env_peer *to, const struct wire_dht_r
 int rpc_ask_check(struct rpc *rpc, const struct env_peer *to, const struct wire_kv_check *q);
 /* Send a scan or a write-back, after the entries that are queued for @to. */
 int rpc_send(struct rpc *rpc, const struct env_peer *to, const struct wire_msg *msg, const void *m);
+
+/* What a key of a kv-check takes besides its bytes. */
+constexpr size_t CHECK_KEY_OVERHEAD = 2 + 16;
+
+/* Encode the keys of a kv-check at @mem, which has space for them. */
+struct bytes check_keys_put(const struct dht_check_key *keys, uint32_t n, uint8_t *mem);
 
 /* An operation begins its first round trip, with entries for @wave. */
 void rpc_wave_join(struct rpc *rpc, enum rpc_when wave);

@@ -6,7 +6,7 @@
 #include <kv/coordinator/read/dht_priv.h>
 
 #include <common/env/level.h>
-#include <kv/rpc/entry.h>
+#include <kv/rpc/rpc.h>
 
 /* Checks of a node at once. The keys of further ones are read singly. */
 constexpr uint32_t CHECKS_MAX = 1024;
