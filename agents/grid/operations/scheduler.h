@@ -13,18 +13,18 @@
 #include "record.h"
 
 /* Operations of the grid that have not ended. */
-#define OPERATIONS_ACTIVE_MAX  16
+#define OPERATIONS_ACTIVE_MAX	16
 /* Of these, the duties. Further ones run without an entry. */
 #define OPERATIONS_DUTIES_MAX	8
 /* Entries in all. A new operation replaces the oldest one that has ended, and a duty always an earlier duty. */
-#define OPERATIONS_KEPT_MAX    48
+#define OPERATIONS_KEPT_MAX	48
 /* Jobs for one operation. */
-#define OPERATION_ATTEMPTS_MAX 3
+#define OPERATION_ATTEMPTS_MAX	3
 /* The same for one whose replacement is not settled. */
 #define OPERATION_SETTLINGS_MAX 64
-#define OPERATION_RENEW_NS     (5 * ENV_SEC)
+#define OPERATION_RENEW_NS	(5 * ENV_SEC)
 /* Another node ends an operation after it has seen no renewal for this long. No clocks are compared. */
-#define OPERATION_LEASE_NS     (30 * ENV_SEC)
+#define OPERATION_LEASE_NS	(30 * ENV_SEC)
 /* The bound of &scheduler.delay_ns. */
 #define OPERATION_DELAY_NS	(10 * ENV_SEC)
 /* After a job could not settle a replacement, its owner lets the lease expire, because another node may do better. */

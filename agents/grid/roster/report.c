@@ -12,14 +12,14 @@
 #include <overlay/ring/space/classes.h>
 
 /* Absent members that the problem names; the rest are counted. */
-#define NAMED_MAX    3
+#define NAMED_MAX	 3
 /* A member that is suspect for less than this may be starting. */
 #define SUSPECT_QUIET_NS ENV_SEC
 /* A transfer leaves a gap between two arcs for a moment. */
-#define RANGES_NS    (2 * ENV_SEC)
+#define RANGES_NS	 (2 * ENV_SEC)
 /* Joining normally takes less than this. */
-#define JOIN_NS	     (4 * ENV_SEC)
-#define JOIN_BUSY_NS (60 * ENV_SEC)
+#define JOIN_NS		 (4 * ENV_SEC)
+#define JOIN_BUSY_NS	 (60 * ENV_SEC)
 
 /* Seconds until other machines replace one that is missing since @missing_s; 0 if that is not ahead. */
 static uint64_t rebuild_wait_s(const struct roster *r, uint64_t missing_s)
