@@ -267,6 +267,10 @@ static enum call_result config_set(struct call *c)
 /* Only for INFO: the counters of xosctl and of the metrics never decrease. */
 static enum call_result config_resetstat(struct call *c)
 {
+	enum call_result res = call_may(c, ACL_WRITE, bytes_str(""));
+
+	if (res)
+		return res;
 	c->r->counters_reset = c->r->counters;
 	memset(&c->r->stats, 0, sizeof(c->r->stats));
 	return admin_ok(c);

@@ -413,6 +413,7 @@ static void test_permissions(void **state)
 	grid.deny = ACL_WRITE;
 	for (size_t i = 0; i < sizeof(writes) / sizeof(*writes); i++)
 		assert_begins(run("%s", writes[i]), "-NOPERM");
+	assert_begins(run("CONFIG RESETSTAT"), "-NOPERM");
 	assert_string_equal(run("ZUNIONSTORE free2 2 free z\nCOPY z free3"), ":2\r\n:1\r\n");
 }
 
