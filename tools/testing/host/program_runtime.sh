@@ -76,7 +76,7 @@ echo test >"/sys/fs/ext4/$device/trigger_fs_error"
 holds "a failed file system is noticed" wait_until 60 eval "grep -q 'file system of the volume has failed' $g/*/vnoded.log"
 holds "and repaired" wait_until 60 inside 'grep kept note && touch new'
 ctl 0 vnode export app exported >/dev/null
-is "$(stat -c %s exported/.key)" 0 "the volume holds no secret"
+is "$(stat -c %s exported/.key) $(stat -c %U:%a exported)" "0 root:700" "the volume holds no secret, and other programs cannot enter its export"
 
 chown nobody srv
 ctl 0 vnode restart app >/dev/null

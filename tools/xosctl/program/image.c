@@ -79,10 +79,13 @@ static int copy_mounted(FILE *image, const char *point, const char *dir, enum di
 	    (into_image && mkdir(data, 0700)))
 		return fail(EXIT_REFUSED,
 			    "cannot mount an image of the volume on a loop device: %m");
-	if (!into_image)
-		shift_owners(data, false);
-	/* cp gives the target the mode of its source, which may be open to all accounts. */
-	if (!into_image && (stat(dir, &target) || chmod(data, target.st_mode & ALLPERMS)))
+	owned = !into_image && shift_owners(data, false);
+	/*
+	 * cp gives the target the mode and the owner of its source: all accounts, or all programs with the
+	 * default one, could enter it. The owner in a container image stays, for an import.
+	 */
+	if (!into_image && (stat(dir, &target) || chmod(data, target.st_mode & ALLPERMS) ||
+			    (!owned && chown(data, target.st_uid, target.st_gid))))
 		return fail(EXIT_REFUSED, "%s: %m", dir);
 	if (TOOL("cp", "-aHT", "--", into_image ? dir : data, into_image ? data : dir))
 		return fail(
