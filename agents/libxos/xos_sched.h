@@ -179,7 +179,7 @@ struct xos_subscriber {
  * @ctx: its argument
  *
  * Return: 0, also if there was none; or what @message returned. After an error, the next
- * read returns the same messages.
+ * read returns the same messages. -EDOM: a named subscriber's @next lies beyond the topic's end.
  */
 int xos_topic_read(struct xos *x, struct xos_subscriber *s, xos_message_fn message, void *ctx);
 

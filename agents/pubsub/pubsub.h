@@ -157,6 +157,8 @@ struct pubsub_sub {
 #define PUBSUB_FOREIGN (-EKEYREJECTED)
 /* The status of a publication to a topic whose backlog is full. */
 #define PUBSUB_FULL    (-EDQUOT)
+/* The status for a named subscriber that confirms messages which its topic has not had. */
+#define PUBSUB_UNPUBLISHED (-EDOM)
 
 /**
  * struct pubsub_user - the user of a named subscriber or a consumer group
@@ -188,7 +190,8 @@ bool pubsub_may_use(const struct pubsub_user *u, struct bytes owner);
  *	next one that is published
  * @confirm: messages with smaller numbers are not wanted again; 0: none are confirmed
  * @wait_ns: how long to wait when there is no message
- * @status: result: 0, also when there is none; PUBSUB_FOREIGN; as struct dht_op and struct txn_commit
+ * @status: result: 0, also when there is none; PUBSUB_FOREIGN; PUBSUB_UNPUBLISHED; as struct dht_op
+ *	and struct txn_commit
  * @next: result: what to confirm when all was received
  * @lost: result: the topic has not kept all until now
  * @unheld: result: see reader_unheld()

@@ -15,7 +15,8 @@
 constexpr size_t CURSOR_COST = 128 + USER_NAME_MAX;
 
 static void read_log(struct reading *g);
-static void read_head(struct reading *g);
+static void read_head(struct reading *g, void (*done)(struct dht_op *op));
+static void head_read(struct dht_op *op);
 
 static void cursor_release(struct reading *g)
 {
@@ -266,6 +267,21 @@ static void cursor_wait(struct reading *g)
 		cursor_start(g);
 }
 
+/* The topic is read outside of the cursor's transaction, which its publishers would otherwise abort. */
+static void confirm_check(struct dht_op *op)
+{
+	struct reading *g = op->ctx;
+	struct wire_pubsub_topic head;
+
+	if (op->status && op->status != -ENOENT)
+		read_over(g, op->status);
+	else if (!op->status && !wire_set_decode(&wire_pubsub_topic_set, op->value, &head) &&
+		 g->read->confirm > head.next)
+		read_over(g, PUBSUB_UNPUBLISHED);
+	else
+		cursor_wait(g);
+}
+
 /* --- messages ------------------------------------------------------------------------------- */
 
 static void read_again(void *ctx)
@@ -275,10 +291,12 @@ static void read_again(void *ctx)
 	if (queued_op_active(&g->get))
 		return;
 	g->woken = false;
-	if (g->expects || !g->get.done)
+	if (!g->get.done && g->read->name.len)
+		read_head(g, confirm_check);
+	else if (g->expects || !g->get.done)
 		read_log(g);
 	else
-		read_head(g);
+		read_head(g, head_read);
 }
 
 static void arm(struct reading *g, uint64_t ns)
@@ -358,9 +376,9 @@ static void head_read(struct dht_op *op)
 	g->expects = true;
 }
 
-static void read_head(struct reading *g)
+static void read_head(struct reading *g, void (*done)(struct dht_op *op))
 {
-	struct dht_op op = { .done = head_read, .ctx = g, .kind = DHT_GET };
+	struct dht_op op = { .done = done, .ctx = g, .kind = DHT_GET };
 
 	op.key = pubsub_key(g->keys, 't', g->read->topic, bytes_of(NULL, 0));
 	queued_op_start(g->p, &g->get, &op);
@@ -383,7 +401,7 @@ static void log_read(struct dht_op *op)
 	    !wire_set_decode(&wire_pubsub_batch_set, item.value, &b))
 		g->later = b.first;
 	if (!g->later || g->later > g->next)
-		read_head(g);
+		read_head(g, head_read);
 	else
 		read_over(g, 0);
 }
@@ -449,7 +467,7 @@ int pubsub_read(struct pubsub *p, struct pubsub_read *read)
 	read->state = g;
 	/* A reader that brings its position needs a transaction only to create the topic. */
 	g->next = read->confirm;
-	if (g->next && !read->name.len)
+	if (g->next)
 		arm(g, 0);
 	else
 		cursor_wait(g);

@@ -88,6 +88,8 @@ const char *request_txn_text(int status)
 		return "the backlog of this topic or this user is full (topics.backlog-mib, user-mib or total-mib); nothing was done; see 'xosctl doctor'";
 	case PUBSUB_FOREIGN:
 		return "another user owns this subscriber or consumer group, or it holds messages; choose another name. Joining a group, or using one's own holding reader, needs 'publish' on its topic or 'write' on group/TOPIC";
+	case PUBSUB_UNPUBLISHED:
+		return "the position to confirm lies beyond the topic's last message; nothing was confirmed. Read without one to continue at the stored position";
 	case -EACCES:
 		return "a step names one of the grid's own keys";
 	case -ERANGE:

@@ -515,6 +515,14 @@ static void test_subscriber_has_owner(void **state)
 	assert_int_equal(confirm_as("alice", next + 1), 0);
 }
 
+static void test_future_confirmation_is_refused(void **state)
+{
+	start(3);
+	publish(0, "a");
+	assert_int_equal(confirm_as("", read_by_name(0, 0, "a") + 1), PUBSUB_UNPUBLISHED);
+	read_by_name(2, 0, "a");
+}
+
 static void assert_refused(struct bytes mark)
 {
 	struct pubsub_read read = { .topic = bytes_of(mark.data, 3),
@@ -562,6 +570,7 @@ int main(void)
 		SCENARIO(test_unlisted_node_is_notified),
 		SCENARIO(test_unconfirmed_messages_come_again),
 		SCENARIO(test_subscriber_has_owner),
+		SCENARIO(test_future_confirmation_is_refused),
 		SCENARIO(test_marked_names_are_refused),
 	};
 

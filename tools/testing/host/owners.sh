@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 80
+plan 81
 
 grid_built
 
@@ -98,6 +98,7 @@ n=$(grep -o '"number":[0-9]*' "$XOS_TMP/reply" | cut -d: -f2)
 must alice topics/read '{"topic": "t", "name": "log", "oldest": true}'
 must alice groups/fetch "{$group, \"count\": 9}"
 gets "a user cannot advance another's subscriber" 403 bob topics/read "{\"topic\": \"t\", \"name\": \"log\", \"confirm\": $((n + 1))}"
+gets "nor its own beyond the topic's end" 400 alice topics/read "{\"topic\": \"t\", \"name\": \"log\", \"confirm\": $((n + 2))}"
 gets "or overwrite a group as a subscriber" 400 eve topics/read '{"topic": "t", "name": "\u0000gg"}'
 gets "a read-only user cannot take a group's messages" 403 eve groups/fetch "{$group}"
 gets "or acknowledge them" 403 eve groups/ack "{$group, \"numbers\": [$n]}"
