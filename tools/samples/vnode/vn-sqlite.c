@@ -360,6 +360,8 @@ static int step_as_text(sqlite3_stmt *stmt, void *ctx)
 {
 	int code, n;
 
+	if (sqlite3_bind_parameter_count(stmt) && xos_vnode_revision() >= 5)
+		return refuse(EINVAL, "a parameter has no value; give values with 'execute'");
 	while ((code = sqlite3_step(stmt)) == SQLITE_ROW) {
 		n = sqlite3_column_count(stmt);
 		for (int i = 0; i < n; i++) {
