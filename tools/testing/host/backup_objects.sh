@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 75
+plan 76
 
 grid_built
 d=$XOS_TMP
@@ -215,6 +215,12 @@ for m in four five; do ctl 0 topic publish news $m; done >"$d/out"
 ctl 0 topic publish later x >"$d/out"
 last=$(ctl 0 -j topic subscribe news as reader count 2 | jq -s '.[-1].number')
 matches "$(ctl 0 restore "$d/full" replace dry-run)" 'change topic news' "a topic with other messages is named"
+ctl 0 config set topics.messages 5000 >"$d/out"
+ctl 0 backup "$d/settings" >"$d/out"
+ctl 0 config set topics.backlog-mib 50 >"$d/out"
+is "$(ctl 0 restore "$d/settings" replace dry-run 2>&1 | grep -o '[^ ]* is not in the backup')" \
+	'topics.backlog-mib is not in the backup' "and so is a later setting"
+for name in topics.messages topics.backlog-mib; do ctl 0 config unset $name; done >"$d/out"
 run_ok "replace takes topics back" ctl 0 restore "$d/full" replace
 is "$(ctl 0 topic list | grep -c later) $(messages news oldest count 3)" "0 one two three" \
 	"to the messages of the backup"

@@ -217,6 +217,21 @@ static bool revokes_member(const struct restore *r, const struct grid_members *m
 	return true;
 }
 
+/* Removing one could lift a restriction, so the administrator decides. */
+static void name_later_settings(struct restore *r, const struct desired_state *saved,
+				const struct desired_state *current)
+{
+	if (!r->replace || r->refill || r->secrets_only)
+		return;
+	desired_for_each(e, current, SETTING_KIND) {
+		if (!desired_find(saved, e->kind, e->name))
+			restore_notice(
+				r,
+				"the setting %s is not in the backup and stays; \"xosctl config unset %s\" removes it",
+				e->name, e->name);
+	}
+}
+
 static void merge(struct restore *r, const struct desired_state *saved,
 		  const struct desired_state *current, const struct grid_members *members,
 		  struct update *u)
@@ -259,6 +274,7 @@ static void merge(struct restore *r, const struct desired_state *saved,
 		}
 	}
 	remove_calls(r, saved, current, u);
+	name_later_settings(r, saved, current);
 }
 
 void restore_desired(struct restore *r, struct update *u)
